@@ -27,7 +27,7 @@ public final class EntityTags {
             at = end + 1;
             boolean weak = item.startsWith(WEAK);
             if (weak && !weakly) continue;
-            if (names(weak ? item.substring(WEAK.length()) : item, tag)) return true;
+            if (matches(weak ? item.substring(WEAK.length()) : item, tag)) return true;
         }
         return false;
     }
@@ -43,7 +43,7 @@ public final class EntityTags {
         return list.length();
     }
 
-    private static boolean names(String item, String tag) {
+    private static boolean matches(String item, String tag) {
         if (item.equals(tag)) return true;
         return !item.isEmpty() && item.charAt(0) != '"' && tag.length() == item.length() + 2 && tag.startsWith(item, 1);
     }

@@ -10,9 +10,9 @@ public final class HeaderText {
     private HeaderText() {}
 
     /** Decodes a received header value. */
-    public static String fromWire(String oneCharAByte) {
-        if (isAscii(oneCharAByte)) return oneCharAByte;
-        return new String(oneCharAByte.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    public static String fromWire(String latin1) {
+        if (isAscii(latin1)) return latin1;
+        return new String(latin1.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     /** Encodes text as a header value. */

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 public final class InFlightLimiter {
     private static final int TOO_MANY_REQUESTS = 429;
     /** Status recorded in metrics for abandoned requests; never reaches a client. */
-    private static final int CLIENT_LEFT = 499;
+    private static final int CLIENT_CLOSED_REQUEST = 499;
     /** Interval at which a waiting request checks whether its client is still connected. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -103,15 +103,15 @@ public final class InFlightLimiter {
      */
     public void acquire(long bytes, BooleanSupplier abandoned) throws InterruptedException {
         lock.lockInterruptibly();
-        Object place = new Object();
+        Object ticket = new Object();
         try {
             try {
-                waiting.addLast(place);
-                awaitPlace(place, abandoned);
+                waiting.addLast(ticket);
+                awaitTurn(ticket, abandoned);
                 inFlightBytes += bytes;
                 inFlight++;
             } finally {
-                waiting.remove(place);
+                waiting.remove(ticket);
                 decreased.signalAll();
             }
         } finally {
@@ -120,16 +120,16 @@ public final class InFlightLimiter {
     }
 
     @GuardedBy("lock")
-    private void awaitPlace(Object place, BooleanSupplier abandoned) throws InterruptedException {
+    private void awaitTurn(Object ticket, BooleanSupplier abandoned) throws InterruptedException {
         long left = maxWait.toNanos();
         boolean waits = false;
-        while (exceedsLimits() || waiting.peekFirst() != place) {
+        while (exceedsLimits() || waiting.peekFirst() != ticket) {
             if (!waits) onWait.run();
             waits = true;
             if (left <= 0) {
                 throw new HttpException(TOO_MANY_REQUESTS, "too many requests in flight: " + of(inFlight, limitRequests) + " requests, " + of(inFlightBytes, limitBytes) + " bytes; try again later");
             }
-            if (abandoned.getAsBoolean()) throw new HttpException(CLIENT_LEFT, "client disconnected while its request was queued");
+            if (abandoned.getAsBoolean()) throw new HttpException(CLIENT_CLOSED_REQUEST, "client disconnected while its request was queued");
             long slice = Math.min(left, CHECK_NANOS);
             left -= slice - decreased.awaitNanos(slice);
         }

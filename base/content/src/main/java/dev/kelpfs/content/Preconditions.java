@@ -48,10 +48,10 @@ public final class Preconditions {
     }
 
     /** Returns whether {@code If-Match} or {@code If-Unmodified-Since} fails, requiring a 412 response. */
-    public static boolean isRefused(Request request, String tag, long modifiedEpochSeconds) {
+    public static boolean isFailed(Request request, String tag, long modifiedEpochSeconds) {
         HttpHeaders headers = request.headers();
-        boolean asks = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
-        return asks && check(request, tag, modifiedEpochSeconds) == Outcome.FAILED;
+        boolean isConditional = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
+        return isConditional && check(request, tag, modifiedEpochSeconds) == Outcome.FAILED;
     }
 
     /**

@@ -59,7 +59,7 @@ public final class RangeResponses {
     public Response of(Request request, ByteBuf data, ByteBufAllocator buffers, Consumer<Response> headers) {
         boolean transferred = false;
         try {
-            if (HttpMethod.HEAD.equals(request.method())) return described(OK, headers).headLength(data.readableBytes());
+            if (HttpMethod.HEAD.equals(request.method())) return withHeaders(OK, headers).headLength(data.readableBytes());
             String range = range(request, headers);
             if (range != null) return ranged(ByteRanges.parse(range, data.readableBytes(), rules), data, buffers, headers);
             Response response = whole(data, headers);
@@ -82,7 +82,7 @@ public final class RangeResponses {
                 yield response.body(part);
             }
             case Requested.Several(var ranges) -> {
-                Response response = described(PARTIAL, headers);
+                Response response = withHeaders(PARTIAL, headers);
                 MultipartRanges parts = multipart(response, ranges, total);
                 ByteBuf body = buffers.buffer((int) parts.bytes());
                 response.body(body);
@@ -110,9 +110,9 @@ public final class RangeResponses {
             String range = range(request, headers);
             Requested requested = range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules);
             Response response = switch (requested) {
-                case Requested.Whole _ -> stream(described(OK, headers), content, 0, total);
+                case Requested.Whole _ -> stream(withHeaders(OK, headers), content, 0, total);
                 case Requested.One(var one) -> stream(one(one, total, headers), content, one.start(), one.length());
-                case Requested.Several(var ranges) -> stream(described(PARTIAL, headers), content, ranges);
+                case Requested.Several(var ranges) -> stream(withHeaders(PARTIAL, headers), content, ranges);
                 case Requested.Unsatisfiable _ -> unsatisfiable(total, headers);
             };
             transferred = !(requested instanceof Requested.Unsatisfiable);
@@ -128,7 +128,7 @@ public final class RangeResponses {
         return switch (range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules)) {
             case Requested.One(var one) -> one(one, total, headers).headLength(one.length());
             case Requested.Unsatisfiable _ -> unsatisfiable(total, headers);
-            case Requested.Whole _, Requested.Several _ -> described(OK, headers).headLength(total);
+            case Requested.Whole _, Requested.Several _ -> withHeaders(OK, headers).headLength(total);
         };
     }
 
@@ -140,13 +140,13 @@ public final class RangeResponses {
         String range = request.headers().get(HttpHeaderNames.RANGE);
         String version = request.headers().get(HttpHeaderNames.IF_RANGE);
         if (range == null || version == null) return range;
-        Response current = described(OK, headers);
+        Response current = withHeaders(OK, headers);
         // A weak tag only promises semantic equivalence, and a date cannot distinguish the plain representation from
         // the compressed one.
-        boolean hasForms = current.header(HttpHeaderNames.VARY)
+        boolean variesByEncoding = current.header(HttpHeaderNames.VARY)
                 .filter(HttpHeaderNames.ACCEPT_ENCODING::contentEqualsIgnoreCase).isPresent();
         boolean same = !version.startsWith("W/") && Stream.of(HttpHeaderNames.ETAG, HttpHeaderNames.LAST_MODIFIED)
-                .limit(hasForms ? 1 : 2)
+                .limit(variesByEncoding ? 1 : 2)
                 .flatMap(name -> current.header(name).stream()).anyMatch(header -> version.strip().contentEquals(header));
         return same ? range : null;
     }
@@ -181,13 +181,13 @@ public final class RangeResponses {
     }
 
     private static Response whole(ByteBuf data, Consumer<Response> headers) {
-        Response response = described(OK, headers);
+        Response response = withHeaders(OK, headers);
         sniff(response, data);
         return response.body(data);
     }
 
     private static Response one(BodyRange range, long total, Consumer<Response> headers) {
-        return described(PARTIAL, headers).header(CONTENT_RANGE, range.contentRange(total));
+        return withHeaders(PARTIAL, headers).header(CONTENT_RANGE, range.contentRange(total));
     }
 
     /** Moves the file's media type from the response header to the part headers. */
@@ -201,12 +201,12 @@ public final class RangeResponses {
     }
 
     private static Response unsatisfiable(long total, Consumer<Response> headers) {
-        return described(NOT_SATISFIABLE, headers).header(CONTENT_RANGE, "bytes */" + total)
+        return withHeaders(NOT_SATISFIABLE, headers).header(CONTENT_RANGE, "bytes */" + total)
                 .header(CONTENT_TYPE, Response.TEXT_TYPE).header("X-Content-Type-Options", "nosniff")
                 .removeHeader(HttpHeaderNames.CONTENT_ENCODING).body("invalid range\n");
     }
 
-    private static Response described(int status, Consumer<Response> headers) {
+    private static Response withHeaders(int status, Consumer<Response> headers) {
         Response response = Response.of(status);
         headers.accept(response);
         return response;

@@ -19,7 +19,7 @@ public record ResponseOptions(boolean attachment, Map<String, String> headers) {
     /** No overrides. */
     public static final ResponseOptions NONE = new ResponseOptions(false, Map.of());
 
-    private static final String START = "response-";
+    private static final String PREFIX = "response-";
     private static final Map<String, String> HEADER_BY_PARAMETER = Map.of(
             "response-cache-control", "Cache-Control",
             "response-content-disposition", "Content-Disposition",
@@ -46,7 +46,7 @@ public record ResponseOptions(boolean attachment, Map<String, String> headers) {
     public static ResponseOptions of(Collection<String> names, UnaryOperator<String> value) {
         Map<String, String> headers = Map.of();
         for (String name : names) {
-            if (!name.regionMatches(true, 0, START, 0, START.length())) continue;
+            if (!name.regionMatches(true, 0, PREFIX, 0, PREFIX.length())) continue;
             String header = HEADER_BY_PARAMETER.get(name.toLowerCase(Locale.ROOT));
             if (header == null) continue;
             if (headers.isEmpty()) headers = new LinkedHashMap<>();

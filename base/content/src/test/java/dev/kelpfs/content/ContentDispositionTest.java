@@ -13,7 +13,7 @@ class ContentDispositionTest {
         "a b\"c.txt   | inline; filename=\"a b\\\"c.txt\"",
         "h\u00f6hle-\u6d77\u5e26.bin | inline; filename*=utf-8''h%C3%B6hle-%E6%B5%B7%E5%B8%A6.bin"
     })
-    void namesAFileInItsAnswer(String name, String header) {
+    void encodesFileName(String name, String header) {
         assertThat(ContentDisposition.of(false, name)).isEqualTo(header);
     }
 }

@@ -17,17 +17,17 @@ class InFlightLimiterTest {
     private final CountDownLatch held = new CountDownLatch(1);
 
     @Test
-    void aRequestWhoseClientLeftWaitsNoLonger() throws Exception {
+    void stopsWaitingWhenClientDisconnects() throws Exception {
         InFlightLimiter limiter = new InFlightLimiter(1000, Duration.ofHours(1), held::countDown);
         limiter.acquire(2000, () -> false);
-        AtomicBoolean left = new AtomicBoolean();
+        AtomicBoolean disconnected = new AtomicBoolean();
         try (ExecutorService client = Executors.newSingleThreadExecutor()) {
             Future<?> waiting = client.submit(() -> {
-                limiter.acquire(1, left::get);
+                limiter.acquire(1, disconnected::get);
                 return "admitted";
             });
             assertThat(held.await(60, TimeUnit.SECONDS)).isTrue();
-            left.set(true);
+            disconnected.set(true);
             assertThatThrownBy(() -> waiting.get(60, TimeUnit.SECONDS)).cause()
                     .isInstanceOfSatisfying(HttpException.class, gone -> assertThat(gone.status()).isEqualTo(499));
             assertThat(limiter.inFlightBytes()).isEqualTo(2000);
@@ -35,7 +35,7 @@ class InFlightLimiterTest {
     }
 
     @Test
-    void theLongestWaitHoldsHoweverOftenTheClientIsChecked() throws Exception {
+    void timeoutAppliesAcrossDisconnectChecks() throws Exception {
         InFlightLimiter limiter = new InFlightLimiter(1000, Duration.ofMillis(1500), held::countDown);
         limiter.acquire(2000, () -> false);
         assertThat(limiter.isFull()).isTrue();
@@ -48,7 +48,7 @@ class InFlightLimiterTest {
     }
 
     @Test
-    void theNumberOfRequestsIsLimitedToo() throws Exception {
+    void limitsRequestCount() throws Exception {
         InFlightLimiter limiter = new InFlightLimiter(0, 2, Duration.ofMillis(1), () -> { });
         limiter.acquire(1 << 30, () -> false);
         assertThat(limiter.isFull()).isFalse();

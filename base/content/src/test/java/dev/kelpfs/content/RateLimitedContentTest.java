@@ -14,7 +14,7 @@ class RateLimitedContentTest {
     private static final int PIECE_BYTES = 1000;
 
     /** A fake ticker that advances only on sleep. */
-    private static final class Time implements Ticker {
+    private static final class FakeTicker implements Ticker {
         private long nanos = 1;
 
         @Override
@@ -28,7 +28,7 @@ class RateLimitedContentTest {
         }
     }
 
-    private final Time time = new Time();
+    private final FakeTicker time = new FakeTicker();
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
     private final BodySink sink = new BodySink() {
         @Override
@@ -50,7 +50,7 @@ class RateLimitedContentTest {
     };
 
     @Test
-    void eachPieceIsSentWhenThoseBeforeItAreDue() throws Exception {
+    void pacesPiecesAtConfiguredRate() throws Exception {
         byte[] bytes = new byte[10_500];
         bytes[9_999] = 1;
         try (ContentSource content = new RateLimitedContent(new InMemoryContent(bytes), 1000, time)) {
@@ -61,7 +61,7 @@ class RateLimitedContentTest {
     }
 
     @Test
-    void timeInWhichTheClientWasSlowerIsLost() throws Exception {
+    void idleTimeEarnsNoBurstCredit() throws Exception {
         try (ContentSource content = new RateLimitedContent(new InMemoryContent(new byte[3000]), 1000, time)) {
             content.writeTo(sink, 0, 1000);
             time.sleep(Duration.ofSeconds(100));

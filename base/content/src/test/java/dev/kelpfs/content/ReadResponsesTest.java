@@ -69,12 +69,12 @@ class ReadResponsesTest {
         "GET | If-Modified-Since   | " + EARLIER + "       | 200",
         "PUT | If-Modified-Since   | " + DATE + "          | 200",
     })
-    void conditionsDecideBeforeAnythingIsSent(String method, String header, String value, int status) throws Exception {
+    void evaluatesPreconditions(String method, String header, String value, int status) throws Exception {
         assertThat(server.send(method, "/file", "", header, value).statusCode()).isEqualTo(status);
     }
 
     @Test
-    void tagsCountBeforeDatesAndAMissingFileMatchesNothing() throws Exception {
+    void etagsOverrideDatesAndMissingFileNeverMatches() throws Exception {
         assertThat(server.send("GET", "/file", "", "If-None-Match", "\"x\"", "If-Modified-Since", DATE).statusCode()).isEqualTo(200);
         assertThat(server.send("GET", "/file", "", "If-Match", TAG, "If-Unmodified-Since", EARLIER).statusCode()).isEqualTo(200);
         assertThat(server.send("PUT", "/missing", "", "If-None-Match", "*").body()).isEqualTo("PROCEED");
@@ -82,10 +82,10 @@ class ReadResponsesTest {
     }
 
     @Test
-    void aRangeBeyondTheEndIsToldTheLength() throws Exception {
-        HttpResponse<String> refused = server.send("GET", "/file", "", "Range", "bytes=10-");
-        assertThat(refused.statusCode()).isEqualTo(416);
-        assertThat(refused.headers().firstValue("Content-Range")).contains("bytes */10");
+    void unsatisfiableRangeReportsLength() throws Exception {
+        HttpResponse<String> rejected = server.send("GET", "/file", "", "Range", "bytes=10-");
+        assertThat(rejected.statusCode()).isEqualTo(416);
+        assertThat(rejected.headers().firstValue("Content-Range")).contains("bytes */10");
         HttpResponse<String> part = server.send("GET", "/file", "", "Range", "bytes=8-", "If-Range", TAG);
         assertThat(part.body()).isEqualTo("89");
         assertThat(part.headers().firstValue("Content-Range")).contains("bytes 8-9/10");
@@ -93,7 +93,7 @@ class ReadResponsesTest {
     }
 
     @Test
-    void theQueryChangesHeaders() throws Exception {
+    void queryParametersOverrideHeaders() throws Exception {
         HttpResponse<String> plain = server.send("GET", "/file", "");
         assertThat(plain.headers().firstValue("Content-Disposition")).contains("inline; filename=\"a b.txt\"");
         assertThat(plain.headers().firstValue("Content-Type")).contains("text/plain; charset=utf-8");

@@ -22,7 +22,7 @@ public final class DriverLibraries {
     private DriverLibraries() {}
 
     /** Lazy holder for the class loader. The jars stay open for the life of the process. */
-    private static final class Found {
+    private static final class LoaderHolder {
         static final ClassLoader LOADER = open();
     }
 
@@ -31,7 +31,7 @@ public final class DriverLibraries {
      * messages.
      */
     public static ClassLoader loader() {
-        return Found.LOADER;
+        return LoaderHolder.LOADER;
     }
 
     /**
@@ -40,19 +40,19 @@ public final class DriverLibraries {
      * @param purpose what the provider is needed for, used in error messages
      * @throws IOException if there is no such provider or its jars cannot be loaded; the message includes a remedy
      */
-    public static <P> P find(Class<P> service, Predicate<P> fits, String what) throws IOException {
+    public static <P> P find(Class<P> service, Predicate<P> filter, String purpose) throws IOException {
         try {
             for (P provider : ServiceLoader.load(service, loader())) {
-                if (fits.test(provider)) return provider;
+                if (filter.test(provider)) return provider;
             }
         } catch (ServiceConfigurationError | LinkageError broken) {
-            throw new IOException("cannot load the jars in " + loader().getName() + " for " + what + ": " + broken, broken);
+            throw new IOException("cannot load the jars in " + loader().getName() + " for " + purpose + ": " + broken, broken);
         }
-        throw new IOException("no driver jar for " + what + " found in " + loader().getName() + "; " + REMEDY);
+        throw new IOException("no driver jar for " + purpose + " found in " + loader().getName() + "; " + REMEDY);
     }
 
     private static ClassLoader open() {
-        ClassLoader program = DriverLibraries.class.getClassLoader();
+        ClassLoader appLoader = DriverLibraries.class.getClassLoader();
         File jar = new File(System.getProperty("java.class.path").split(File.pathSeparator)[0]).getAbsoluteFile();
         File directory = new File(jar.getParentFile(), DIRECTORY);
         File[] jars = directory.listFiles((parent, name) -> name.endsWith(".jar"));
@@ -60,7 +60,7 @@ public final class DriverLibraries {
         if (jars == null) jars = new File[0];
         URL[] urls = new URL[jars.length];
         for (int i = 0; i < jars.length; i++) urls[i] = url(jars[i]);
-        return new URLClassLoader(directory.toString(), urls, program);
+        return new URLClassLoader(directory.toString(), urls, appLoader);
     }
 
     private static URL url(File jar) {

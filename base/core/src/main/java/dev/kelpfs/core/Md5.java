@@ -14,7 +14,7 @@ public final class Md5 {
     public static MessageDigest start() {
         try {
             return (MessageDigest) EMPTY.clone();
-        } catch (CloneNotSupportedException notByThisProvider) {
+        } catch (CloneNotSupportedException notCloneable) {
             return fromProvider();
         }
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /** The action to run periodically. */
     @FunctionalInterface
@@ -22,20 +22,20 @@ public final class PeriodicTask implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    private final String what;
+    private final String description;
     private final Ticker ticker;
-    private final Supplier<Duration> pause;
+    private final Supplier<Duration> delay;
     private final Action action;
     private final Thread thread;
     private volatile boolean isClosed;
     /** This field and the next are guarded by {@code this}. */
     @GuardedBy("this")
-    private boolean isPausing;
+    private boolean isSleeping;
     @GuardedBy("this")
     private boolean interruptsAction = true;
     /** Confined to the task's thread. */
     private boolean isFailing;
-    private boolean isFirstAtOnce;
+    private boolean runsImmediately;
 
     /**
      * Creates a task without starting it.
@@ -44,17 +44,17 @@ public final class PeriodicTask implements AutoCloseable {
      * @param threads creates the thread, which exits when the task is closed
      * @param delay supplies the delay before each run
      */
-    public PeriodicTask(String what, ThreadFactory threads, Ticker ticker, Supplier<Duration> pause, Action action) {
-        this.what = what;
+    public PeriodicTask(String description, ThreadFactory threads, Ticker ticker, Supplier<Duration> delay, Action action) {
+        this.description = description;
         this.ticker = ticker;
-        this.pause = pause;
+        this.delay = delay;
         this.action = action;
         this.thread = threads.newThread(this::repeat);
     }
 
     /** Creates a task with a fixed delay between runs. */
-    public PeriodicTask(String what, ThreadFactory threads, Ticker ticker, Duration pause, Action action) {
-        this(what, threads, ticker, () -> pause, action);
+    public PeriodicTask(String description, ThreadFactory threads, Ticker ticker, Duration delay, Action action) {
+        this(description, threads, ticker, () -> delay, action);
     }
 
     /**
@@ -74,45 +74,45 @@ public final class PeriodicTask implements AutoCloseable {
     }
 
     /** Starts the task with an immediate first run. */
-    public PeriodicTask startAtOnce() {
-        isFirstAtOnce = true;
+    public PeriodicTask startImmediately() {
+        runsImmediately = true;
         return start();
     }
 
     private void repeat() {
         try {
-            if (isFirstAtOnce) turn();
-            while (pause()) turn();
+            if (runsImmediately) runOnce();
+            while (delay()) runOnce();
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Sleeps until the next run and returns whether the task should continue. */
-    private boolean pause() throws InterruptedException {
+    private boolean delay() throws InterruptedException {
         synchronized (this) {
             if (isClosed) return false;
-            isPausing = true;
+            isSleeping = true;
         }
         try {
-            ticker.sleep(pause.get());
+            ticker.sleep(delay.get());
         } finally {
             synchronized (this) {
-                isPausing = false;
+                isSleeping = false;
             }
         }
         return !isClosed;
     }
 
-    private void turn() throws InterruptedException {
+    private void runOnce() throws InterruptedException {
         try {
             action.run();
             isFailing = false;
         } catch (IOException failed) {
-            if (mustTell()) LOG.error("{} failed, will retry: {}", what, failed.getMessage());
+            if (shouldLogFailure()) LOG.error("{} failed, will retry: {}", description, failed.getMessage());
         } catch (RuntimeException | Error bug) {
             // Not even an Error, such as a stack overflow on one pathological directory, may kill the task permanently.
-            if (mustTell()) LOG.error("{} failed, will retry", what, bug);
+            if (shouldLogFailure()) LOG.error("{} failed, will retry", description, bug);
         }
     }
 
@@ -120,7 +120,7 @@ public final class PeriodicTask implements AutoCloseable {
      * Records a failure and returns whether to log it. Repeated failures and those caused by closing the task are not
      * logged.
      */
-    private boolean mustTell() {
+    private boolean shouldLogFailure() {
         boolean isNew = !isFailing && !isClosed;
         isFailing = true;
         return isNew;
@@ -134,7 +134,7 @@ public final class PeriodicTask implements AutoCloseable {
     /** Stops the task without waiting for it. */
     public synchronized void stop() {
         isClosed = true;
-        if (isPausing || interruptsAction) thread.interrupt();
+        if (isSleeping || interruptsAction) thread.interrupt();
     }
 
     /** Stops the task and waits up to ten seconds for its thread to exit. */
@@ -142,8 +142,8 @@ public final class PeriodicTask implements AutoCloseable {
     public void close() {
         stop();
         try {
-            thread.join(STOP_LIMIT.toMillis());
-            if (thread.isAlive()) LOG.warn("{} did not stop in time", what);
+            thread.join(STOP_TIMEOUT.toMillis());
+            if (thread.isAlive()) LOG.warn("{} did not stop in time", description);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -47,7 +47,7 @@ public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherSe
     }
 
     /** Returns the total number of replicas, including the first. */
-    public int copies() {
+    public int replicaCount() {
         return otherDataCenters + otherRacks + otherServers + 1;
     }
 

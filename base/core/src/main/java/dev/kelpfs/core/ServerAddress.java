@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
  */
 public record ServerAddress(String host, int httpPort, int grpcPort) {
     /** Default offset of a server's gRPC port from its HTTP port. */
-    public static final int GRPC_PORT_DISTANCE = 10_000;
+    public static final int GRPC_PORT_OFFSET = 10_000;
 
     private static final int MAX_PORT = 65_535;
-    private static final Pattern WITHIN_TEXT =
+    private static final Pattern ADDRESS_PATTERN =
             Pattern.compile("(\\[[0-9a-fA-F:.%]+]|[\\w-]+(\\.[\\w-]+)*):\\d{3,5}(\\.\\d{3,5})?(?![\\w-])");
 
     public ServerAddress {
@@ -30,7 +30,7 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
 
     /** Creates an address with the default gRPC port. */
     public static ServerAddress of(String host, int httpPort) {
-        return new ServerAddress(host, httpPort, httpPort + GRPC_PORT_DISTANCE);
+        return new ServerAddress(host, httpPort, httpPort + GRPC_PORT_OFFSET);
     }
 
     /**
@@ -77,8 +77,8 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
     }
 
     /** Redacts server addresses from a text, for users who must not see them. */
-    public static String hideIn(String text) {
-        return WITHIN_TEXT.matcher(text).replaceAll("(address)");
+    public static String redact(String text) {
+        return ADDRESS_PATTERN.matcher(text).replaceAll("(address)");
     }
 
     /** Returns the {@code host:port} of the HTTP listener, which identifies the server. */
@@ -113,7 +113,7 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
     /** Returns the shortest form that round-trips through {@link #parse}. */
     @Override
     public String toString() {
-        return grpcPort == httpPort + GRPC_PORT_DISTANCE ? http() : withBothPorts();
+        return grpcPort == httpPort + GRPC_PORT_OFFSET ? http() : withBothPorts();
     }
 
     private String bracketed() {

@@ -18,13 +18,13 @@ public record ShardRatio(int data, int parity) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,2})\\+([0-9]{1,2})");
 
     public ShardRatio {
-        if (!isPossible(data, parity)) {
+        if (!isValid(data, parity)) {
             throw new IllegalArgumentException("data and parity shard counts must be positive and total at most " + MAX_SHARDS + ", got " + data + " and " + parity);
         }
     }
 
     /** Returns whether the ratio is valid. */
-    public static boolean isPossible(int data, int parity) {
+    public static boolean isValid(int data, int parity) {
         return data > 0 && parity > 0 && data <= MAX_SHARDS && parity <= MAX_SHARDS - data;
     }
 

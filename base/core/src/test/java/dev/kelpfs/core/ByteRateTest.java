@@ -12,7 +12,7 @@ class ByteRateTest {
     private static final int BYTES = 5000;
 
     /** A fake ticker that advances only on sleep. */
-    private static final class Sleeps implements Ticker {
+    private static final class FakeTicker implements Ticker {
         private long nanos;
 
         @Override
@@ -26,10 +26,10 @@ class ByteRateTest {
         }
     }
 
-    private final Sleeps time = new Sleeps();
+    private final FakeTicker time = new FakeTicker();
 
     @Test
-    void bytesWaitForThoseBeforeThem() throws InterruptedException {
+    void waitsForEarlierBytes() throws InterruptedException {
         ByteRate rate = new ByteRate(1000, time);
         rate.take(2000);
         assertThat(time.nanos()).isZero();
@@ -42,7 +42,7 @@ class ByteRateTest {
     }
 
     @Test
-    void aStreamIsReadAtTheRateAndUnchanged() throws IOException {
+    void throttlesStreamWithoutAlteringData() throws IOException {
         byte[] content = new byte[BYTES];
         content[BYTES - 1] = 7;
         try (InputStream limited = new ByteRate(1000, time).limit(new ByteArrayInputStream(content))) {

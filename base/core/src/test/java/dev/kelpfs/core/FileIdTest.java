@@ -22,7 +22,7 @@ class FileIdTest {
             3,01637037d6_2                     | 3          | 3                | 637037d6
             3,01637037d6_                      | 3          | 1                | 637037d6
             """)
-    void readsWhatTheReferenceReads(String text, String volume, String key, String cookie) {
+    void parsesLikeSeaweed(String text, String volume, String key, String cookie) {
         FileId id = FileId.parse(text);
 
         assertThat(id.volume()).hasToString(volume);
@@ -36,12 +36,12 @@ class FileIdTest {
         "3,+1637037d6", "3,0x637037d6a", "3,01637037g6", "3,0000000000000000011637037d6", "3,01637037d6_x", "3,01637037d6_-1",
         "3,ffffffffffffffff637037d6_1", "3,01637037d6_10000", "3,_01637037d6", "99999999999999999999,01637037d6",
     })
-    void refusesWhatIsNoFileId(String text) {
+    void rejectsInvalidFileId(String text) {
         assertThatThrownBy(() -> FileId.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void everyIdReadsBackFromItsText() {
+    void roundTripsThroughText() {
         long seed = System.nanoTime();
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 10_000; i++) {
@@ -55,7 +55,7 @@ class FileIdTest {
     }
 
     @Test
-    void aRefusalSaysWhatWasExpectedAndWhatCame() {
+    void errorShowsExpectedAndActual() {
         assertThatThrownBy(() -> FileId.parse("hello")).hasMessage("invalid file id \"hello\"; expected a form such as 3,01637037d6");
         assertThatThrownBy(() -> FileId.parse("3,01637037z6")).hasMessageContaining("'z' is not a hex digit");
     }

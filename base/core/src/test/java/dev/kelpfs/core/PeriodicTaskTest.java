@@ -13,11 +13,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PeriodicTaskTest {
-    private static final Duration PAUSE = Duration.ofHours(1);
+    private static final Duration INTERVAL = Duration.ofHours(1);
 
     /** Released by the test to end a sleep. */
-    private final Semaphore ended = new Semaphore(0);
-    private final BlockingQueue<Duration> begun = new LinkedBlockingQueue<>();
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final BlockingQueue<Duration> sleeps = new LinkedBlockingQueue<>();
     private final Ticker ticker = new Ticker() {
         @Override
         public long nanos() {
@@ -26,15 +26,15 @@ class PeriodicTaskTest {
 
         @Override
         public void sleep(Duration time) throws InterruptedException {
-            begun.add(time);
-            ended.acquire();
+            sleeps.add(time);
+            wakeUps.acquire();
         }
     };
 
     private PeriodicTask task = task(() -> { });
 
     private PeriodicTask task(PeriodicTask.Action action) {
-        task = new PeriodicTask("testing", Thread::new, ticker, PAUSE, action);
+        task = new PeriodicTask("testing", Thread::new, ticker, INTERVAL, action);
         return task;
     }
 
@@ -44,43 +44,43 @@ class PeriodicTaskTest {
     }
 
     @Test
-    void hasOneTurnAfterEachPause() throws Exception {
-        AtomicInteger turns = new AtomicInteger();
-        task(turns::incrementAndGet).start();
+    void runsOnceAfterEachInterval() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        task(runs::incrementAndGet).start();
         for (int i = 0; i < 3; i++) {
-            assertThat(begun.take()).isEqualTo(PAUSE);
-            assertThat(turns).hasValue(i);
-            ended.release();
+            assertThat(sleeps.take()).isEqualTo(INTERVAL);
+            assertThat(runs).hasValue(i);
+            wakeUps.release();
         }
-        begun.take();
-        assertThat(turns).hasValue(3);
+        sleeps.take();
+        assertThat(runs).hasValue(3);
     }
 
     @Test
-    void canBeginWithATurn() throws Exception {
-        AtomicInteger turns = new AtomicInteger();
-        task(turns::incrementAndGet).startAtOnce();
-        begun.take();
-        assertThat(turns).hasValue(1);
+    void canRunImmediately() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        task(runs::incrementAndGet).startImmediately();
+        sleeps.take();
+        assertThat(runs).hasValue(1);
     }
 
     @Test
-    void goesOnAfterFailures() throws Exception {
-        AtomicInteger turns = new AtomicInteger();
+    void continuesAfterFailures() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
         task(() -> {
-            switch (turns.incrementAndGet()) {
+            switch (runs.incrementAndGet()) {
                 case 1 -> throw new IOException("away");
                 case 2 -> throw new StackOverflowError("a deep directory");
                 default -> throw new IllegalStateException("a bug");
             }
         }).start();
-        ended.release(4);
-        for (int i = 0; i < 5; i++) begun.take();
-        assertThat(turns).hasValue(4);
+        wakeUps.release(4);
+        for (int i = 0; i < 5; i++) sleeps.take();
+        assertThat(runs).hasValue(4);
     }
 
     @Test
-    void closeInterruptsTheActionAndWaitsForItsEnd() throws Exception {
+    void closeInterruptsAndAwaitsAction() throws Exception {
         CountDownLatch running = new CountDownLatch(1);
         AtomicInteger cleaned = new AtomicInteger();
         task(() -> {
@@ -90,58 +90,58 @@ class PeriodicTaskTest {
             } finally {
                 cleaned.incrementAndGet();
             }
-        }).startAtOnce();
+        }).startImmediately();
         running.await();
         task.close();
         assertThat(cleaned).hasValue(1);
-        assertThat(begun).as("no run after close").isEmpty();
+        assertThat(sleeps).as("no run after close").isEmpty();
     }
 
     @Test
-    void endsAlthoughTheActionHidesTheInterrupt() throws Exception {
+    void stopsWhenActionSwallowsInterrupt() throws Exception {
         CountDownLatch running = new CountDownLatch(1);
-        AtomicInteger turns = new AtomicInteger();
+        AtomicInteger runs = new AtomicInteger();
         task(() -> {
-            turns.incrementAndGet();
+            runs.incrementAndGet();
             running.countDown();
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException hidden) {
                 // Swallow the interrupt, as a library might.
             }
-        }).startAtOnce();
+        }).startImmediately();
         running.await();
         task.close();
-        assertThat(turns).hasValue(1);
-        assertThat(begun).isEmpty();
+        assertThat(runs).hasValue(1);
+        assertThat(sleeps).isEmpty();
     }
 
     @Test
-    void withoutInterruptsTheLastTurnComesToItsEnd() throws Exception {
+    void withoutInterruptsLetsLastRunFinish() throws Exception {
         CountDownLatch running = new CountDownLatch(1);
         AtomicInteger complete = new AtomicInteger();
         task(() -> {
             running.countDown();
             while (!task.isClosed()) Thread.onSpinWait();
             if (!Thread.currentThread().isInterrupted()) complete.incrementAndGet();
-        }).withoutInterrupts().startAtOnce();
+        }).withoutInterrupts().startImmediately();
         running.await();
         task.close();
         assertThat(complete).hasValue(1);
-        assertThat(begun).isEmpty();
+        assertThat(sleeps).isEmpty();
     }
 
     @Test
-    void withoutInterruptsAPauseEndsAtOnceAllTheSame() throws Exception {
-        AtomicInteger turns = new AtomicInteger();
-        task(turns::incrementAndGet).withoutInterrupts().start();
-        begun.take();
+    void withoutInterruptsStillCancelsSleep() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        task(runs::incrementAndGet).withoutInterrupts().start();
+        sleeps.take();
         task.close();
-        assertThat(turns).hasValue(0);
+        assertThat(runs).hasValue(0);
     }
 
     @Test
-    void canBeClosedBeforeItHasStarted() {
+    void canCloseBeforeStart() {
         task.close();
     }
 }

@@ -14,14 +14,14 @@ class PublicUrlTest {
         "10.0.0.7:8080, http://10.0.0.7:8080/3", "https://cdn.example.org/v2, https://cdn.example.org/v2/3",
         "https://cdn.example.org/v2/, https://cdn.example.org/v2/3", "cdn.example.org/v2, http://cdn.example.org/v2/3"
     })
-    void leadsToTheServer(String address, String url) {
+    void buildsUrl(String address, String url) {
         assertThatCode(() -> PublicUrl.check(address)).doesNotThrowAnyException();
         assertThat(PublicUrl.of("http://", address, "/3")).isEqualTo(url);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ftp://a", "https://", "https:///v2", "/v2", "a b", "http://a?b=c", "a#b", "a\"b"})
-    void refusesWhatNoUrlCanBeMadeOf(String address) {
+    void rejectsInvalidAddress(String address) {
         assertThatThrownBy(() -> PublicUrl.check(address)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("publicUrl");
     }
 }

@@ -17,7 +17,7 @@ class ServerAddressTest {
         "[::1]:8080, [::1]:8080, [::1]:18080, [::1]:8080",
         "[::1]:8080.9, [::1]:8080, [::1]:9, [::1]:8080.9",
     })
-    void readsBothPorts(String text, String http, String grpc, String shortest) {
+    void parsesHttpAndGrpcPorts(String text, String http, String grpc, String shortest) {
         ServerAddress address = ServerAddress.parse(text);
 
         assertThat(address.http()).isEqualTo(http);
@@ -27,19 +27,19 @@ class ServerAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "host", "host:", ":80", "host:x", "host:0", "host:65536", "::1:8080", "host:80.", "host:60000"})
-    void refusesWhatIsNoAddress(String text) {
+    void rejectsInvalidAddress(String text) {
         assertThatThrownBy(() -> ServerAddress.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aPortAbove55535NeedsItsGrpcPortToldApart() {
+    void portAbove55535NeedsExplicitGrpcPort() {
         assertThat(ServerAddress.parse("10.0.0.7:60000", 7000)).hasToString("10.0.0.7:60000.7000");
         assertThat(ServerAddress.parse("[::1]:60000.8000", 7000)).hasToString("[::1]:60000.7000");
         assertThat(ServerAddress.parse("host:8080", 0)).isEqualTo(ServerAddress.of("host", 8080));
     }
 
     @Test
-    void serversAreComparedByTheirHttpAddress() {
+    void comparesServersByHttpAddress() {
         assertThat(ServerAddress.parse("h:9333").isSameServer(ServerAddress.parse("h:9333.7"))).isTrue();
         assertThat(ServerAddress.parse("h:9333").isSameServer(ServerAddress.parse("g:9333"))).isFalse();
     }
@@ -50,8 +50,8 @@ class ServerAddressTest {
     }
 
     @Test
-    void addressesWithinATextCanBeHidden() {
-        assertThat(ServerAddress.hideIn("assign rejected by master m1.example:9333.19333: replication 100 needs 2 data centers, 1 is known" + " (in maintenance: [::1]:8080, 10.0.0.7:8081)"))
+    void redactsAddressesInText() {
+        assertThat(ServerAddress.redact("assign rejected by master m1.example:9333.19333: replication 100 needs 2 data centers, 1 is known" + " (in maintenance: [::1]:8080, 10.0.0.7:8081)"))
                 .isEqualTo("assign rejected by master (address): replication 100 needs 2 data centers, 1 is known (in" + " maintenance: (address), (address))");
     }
 }

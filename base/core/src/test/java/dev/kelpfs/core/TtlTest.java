@@ -15,13 +15,13 @@ class TtlTest {
         "3m,3m", "60m,1h", "24h,1d", "7d,1w", "30d,1M", "365d,1y", "500m,9h", "300d,10M", "90m,90m", "90,90m", "256,5h", "302d,44w", "0,''",
         "0d,''", "'',''", "255y,255y", "12M,12M",
     })
-    void isExpressedInTheLargestUnitThatHoldsItExactly(String text, String normal) {
+    void normalizesToLargestExactUnit(String text, String normal) {
         assertThat(Ttl.parse(text)).hasToString(normal);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"abc", "3x", "3s", "-3m", "+3m", "m", "3 m", "256y", "99999999999999999999m", "3.5h"})
-    void refusesNonsense(String text) {
+    void rejectsInvalidTtl(String text) {
         assertThatThrownBy(() -> Ttl.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(text);
@@ -35,7 +35,7 @@ class TtlTest {
     }
 
     @Test
-    void travelsAsCountAndUnit() {
+    void encodesAsCountAndUnit() {
         Ttl ttl = Ttl.parse("15d");
 
         assertThat(ttl.toWire()).isEqualTo(0x0f03);
@@ -46,7 +46,7 @@ class TtlTest {
 
     @ParameterizedTest
     @CsvSource({"0,3", "5,0", "5,7", "5,255"})
-    void bytesThatNameNoTimeAreNone(int count, int unit) {
+    void invalidBytesMeanNoTtl(int count, int unit) {
         assertThat(Ttl.fromBytes(count, unit)).isEqualTo(Ttl.NONE);
         assertThat(Ttl.fromBytes(count, unit).toWire()).isZero();
     }

@@ -11,7 +11,7 @@ class WildcardPatternTest {
 
     /** Uses a regular expression as the oracle; the inputs are short enough for it to be fast. */
     @Test
-    void starsStandForAnyCharactersAndQuestionMarksForOne() {
+    void matchesLikeEquivalentRegex() {
         Random random = new Random(SEED);
         for (int round = 0; round < 20_000; round++) {
             String pattern = text(random, "ab*?", 6);
@@ -24,9 +24,9 @@ class WildcardPatternTest {
         assertThat(new WildcardPattern("a.c").matches("abc")).isFalse();
     }
 
-    private static String text(Random random, String alphabet, int mostLetters) {
+    private static String text(Random random, String alphabet, int maxLength) {
         StringBuilder text = new StringBuilder();
-        for (int i = random.nextInt(mostLetters + 1); i > 0; i--) text.append(alphabet.charAt(random.nextInt(alphabet.length())));
+        for (int i = random.nextInt(maxLength + 1); i > 0; i--) text.append(alphabet.charAt(random.nextInt(alphabet.length())));
         return text.toString();
     }
 }

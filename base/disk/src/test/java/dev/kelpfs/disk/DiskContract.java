@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Contract tests for {@link Disk}, run against every implementation. */
 public abstract class DiskContract extends DiskFileContract {
     @Test
-    void tellsWhatExists() throws IOException {
+    void reportsExistenceAndType() throws IOException {
         store("file", "content");
         disk.createDirectories(root.resolve("directory"));
         assertThat(disk.exists(root.resolve("file"))).isTrue();
@@ -37,7 +37,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void namesAreOfAllLetters() throws IOException {
+    void allowsSpecialCharactersInNames() throws IOException {
         store("a b", "1");
         store("\"quoted\" \\ 'name'", "2");
         assertThat(disk.list(root)).containsExactly("\"quoted\" \\ 'name'", "a b");
@@ -54,7 +54,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void listNeedsADirectory() throws IOException {
+    void listRequiresDirectory() throws IOException {
         store("file", "content");
         assertThatThrownBy(() -> disk.list(root.resolve("file")))
                 .isInstanceOf(NotDirectoryException.class).hasMessageContaining("file");
@@ -63,7 +63,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void directoriesAreCreatedWithAllAboveThem() throws IOException {
+    void createsParentDirectories() throws IOException {
         disk.createDirectories(root.resolve("a/b/c"));
         disk.createDirectories(root.resolve("a/b/c"));
         disk.createDirectories(root.resolve("a/b/d"));
@@ -71,7 +71,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void aFileIsInTheWayOfDirectories() throws IOException {
+    void createDirectoriesFailsOnExistingFile() throws IOException {
         store("file", "content");
         for (String wanted : List.of("file", "file/below", "file/below/it")) {
             assertThatThrownBy(() -> disk.createDirectories(root.resolve(wanted)))
@@ -98,7 +98,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void whatIsReplacedStaysReadableByWhoHasItOpen() throws IOException {
+    void replacedFileStaysReadableWhileOpen() throws IOException {
         store("to", "old");
         store("from", "new");
         try (DiskFile old = disk.open(root.resolve("to"), Open.READ);
@@ -110,7 +110,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void renameThatFailsChangesNothing() throws IOException {
+    void failedRenameChangesNothing() throws IOException {
         store("from", "content");
         disk.createDirectories(root.resolve("directory/inner"));
         disk.createDirectories(root.resolve("empty"));
@@ -163,7 +163,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void sizesAndTimesAreTold() throws IOException {
+    void reportsSizeAndModificationTime() throws IOException {
         store("file", "content");
         assertThat(disk.size(root.resolve("file"))).isEqualTo(7);
         assertThat(disk.modifiedEpochSeconds(root.resolve("file"))).isNotNegative();
@@ -178,7 +178,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void spaceIsThatOfTheFileSystem() throws IOException {
+    void reportsFileSystemSpace() throws IOException {
         store("file", "content");
         DiskSpace space = disk.space(root.resolve("file"));
         assertThat(space.totalBytes()).isPositive().isEqualTo(disk.space(root).totalBytes());
@@ -188,14 +188,14 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void aLockHasOneHolder() throws IOException {
+    void lockIsExclusive() throws IOException {
         store("lock", "left by an earlier holder and longer than the next one");
         try (DiskLock held = disk.lock(root.resolve("lock"), "process 17")) {
             for (int i = 0; i < 2; i++) { // A rejected attempt must not release the lock.
                 assertThatThrownBy(() -> disk.lock(root.resolve("./lock"), "second"))
-                        .isInstanceOfSatisfying(LockHeldException.class, refused -> {
-                            assertThat(refused.holder()).isEqualTo("process 17");
-                            assertThat(refused).hasMessageContaining("lock").hasMessageContaining("process 17");
+                        .isInstanceOfSatisfying(LockHeldException.class, rejected -> {
+                            assertThat(rejected.holder()).isEqualTo("process 17");
+                            assertThat(rejected).hasMessageContaining("lock").hasMessageContaining("process 17");
                         });
             }
             assertThat(held).isNotNull();
@@ -208,7 +208,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void closingALockTwiceTakesItFromNobody() throws IOException {
+    void doubleCloseDoesNotReleaseNextHolder() throws IOException {
         DiskLock first = disk.lock(root.resolve("lock"), "first");
         first.close();
         try (DiskLock second = disk.lock(root.resolve("lock"), "second")) {
@@ -219,7 +219,7 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void aLockNeedsAPlaceForItsFile() throws IOException {
+    void lockRequiresValidPath() throws IOException {
         disk.createDirectories(root.resolve("directory"));
         assertThatThrownBy(() -> disk.lock(root.resolve("directory"), "x"))
                 .isInstanceOf(FileAlreadyExistsException.class).hasMessageContaining("directory");
@@ -229,11 +229,11 @@ public abstract class DiskContract extends DiskFileContract {
     }
 
     @Test
-    void ofManyTakersOneGetsTheLock() throws Exception {
+    void exactlyOneContenderAcquiresLock() throws Exception {
         try (ExecutorService pool = Executors.newFixedThreadPool(8)) {
             for (int round = 0; round < 50; round++) {
                 List<DiskLock> taken = new ArrayList<>();
-                List<Callable<Boolean>> takers = IntStream.range(0, 8).<Callable<Boolean>>mapToObj(i -> () -> {
+                List<Callable<Boolean>> contenders = IntStream.range(0, 8).<Callable<Boolean>>mapToObj(i -> () -> {
                     try {
                         DiskLock lock = disk.lock(root.resolve("lock"), "taker " + i);
                         synchronized (taken) {
@@ -244,7 +244,7 @@ public abstract class DiskContract extends DiskFileContract {
                         return false;
                     }
                 }).toList();
-                for (Future<Boolean> end : pool.invokeAll(takers)) end.get();
+                for (Future<Boolean> end : pool.invokeAll(contenders)) end.get();
                 assertThat(taken).hasSize(1);
                 taken.getFirst().close();
             }

@@ -49,8 +49,8 @@ public abstract class DiskFileContract {
 
     @ParameterizedTest
     @EnumSource(value = Open.class, names = {"READ", "READ_WRITE"})
-    void openOfAMissingFileFails(Open how) {
-        assertThatThrownBy(() -> disk.open(root.resolve("missing"), how))
+    void openFailsOnMissingFile(Open mode) {
+        assertThatThrownBy(() -> disk.open(root.resolve("missing"), mode))
                 .isInstanceOf(NoSuchFileException.class)
                 .hasMessageContaining("missing");
         assertThat(disk.exists(root.resolve("missing"))).isFalse();
@@ -58,8 +58,8 @@ public abstract class DiskFileContract {
 
     @ParameterizedTest
     @EnumSource(value = Open.class, names = {"CREATE", "CREATE_NEW"})
-    void openCreatesAnEmptyFile(Open how) throws IOException {
-        try (DiskFile file = disk.open(root.resolve("fresh"), how)) {
+    void openCreatesAnEmptyFile(Open mode) throws IOException {
+        try (DiskFile file = disk.open(root.resolve("fresh"), mode)) {
             assertThat(file.size()).isZero();
             file.write(text("now here"), 0);
         }
@@ -68,22 +68,22 @@ public abstract class DiskFileContract {
 
     @ParameterizedTest
     @EnumSource(value = Open.class, names = {"CREATE", "CREATE_NEW"})
-    void openCreatesNoDirectories(Open how) {
-        assertThatThrownBy(() -> disk.open(root.resolve("nowhere/fresh"), how))
+    void openCreatesNoDirectories(Open mode) {
+        assertThatThrownBy(() -> disk.open(root.resolve("nowhere/fresh"), mode))
                 .isInstanceOf(NoSuchFileException.class)
                 .hasMessageContaining("fresh");
     }
 
     @ParameterizedTest
     @EnumSource(value = Open.class, names = {"READ", "READ_WRITE", "CREATE"})
-    void openKeepsWhatIsThere(Open how) throws IOException {
+    void openKeepsExistingContent(Open mode) throws IOException {
         store("old", "content");
-        disk.open(root.resolve("old"), how).close();
+        disk.open(root.resolve("old"), mode).close();
         assertThat(content("old")).isEqualTo("content");
     }
 
     @Test
-    void aNewFileMustNotExist() throws IOException {
+    void createNewFailsIfFileExists() throws IOException {
         store("old", "content");
         assertThatThrownBy(() -> disk.open(root.resolve("old"), Open.CREATE_NEW))
                 .isInstanceOf(FileAlreadyExistsException.class)
@@ -93,15 +93,15 @@ public abstract class DiskFileContract {
 
     @ParameterizedTest
     @EnumSource(Open.class)
-    void aDirectoryIsNoFile(Open how) throws IOException {
+    void openFailsOnDirectory(Open mode) throws IOException {
         disk.createDirectories(root.resolve("directory"));
-        assertThatThrownBy(() -> disk.open(root.resolve("directory"), how))
-                .isInstanceOf(how == Open.CREATE || how == Open.CREATE_NEW ? FileAlreadyExistsException.class : IOException.class)
+        assertThatThrownBy(() -> disk.open(root.resolve("directory"), mode))
+                .isInstanceOf(mode == Open.CREATE || mode == Open.CREATE_NEW ? FileAlreadyExistsException.class : IOException.class)
                 .hasMessageContaining("directory");
     }
 
     @Test
-    void aFileOpenForReadingRefusesChanges() throws IOException {
+    void readOnlyFileRejectsWrites() throws IOException {
         store("file", "content");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             assertThatThrownBy(() -> file.write(text("x"), 0)).isInstanceOf(NonWritableChannelException.class);
@@ -112,7 +112,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void readsAnywhereAndTellsTheEnd() throws IOException {
+    void readsAtAnyOffsetAndReportsEof() throws IOException {
         store("file", "0123456789");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             for (boolean direct : List.of(true, false)) {
@@ -127,7 +127,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void readFillsTheRemainingRoomOnly() throws IOException {
+    void readFillsOnlyRemainingBuffer() throws IOException {
         store("file", "0123456789");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             for (boolean direct : List.of(true, false)) {
@@ -141,7 +141,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void readDoesNotWriteIntoBuffersThatForbidIt() throws IOException {
+    void readRejectsReadOnlyBuffer() throws IOException {
         store("file", "0123456789");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             for (boolean direct : List.of(true, false)) {
@@ -155,7 +155,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void readNowAnswersRightBytesOrThatItWouldWait() throws IOException {
+    void readNowReturnsDataOrWouldBlock() throws IOException {
         store("file", "0123456789");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             ByteBuffer target = buffer(6, true);
@@ -181,7 +181,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void writeTakesWhatRemainsInItsBuffers() throws IOException {
+    void writeConsumesRemainingBytes() throws IOException {
         for (boolean direct : List.of(true, false)) {
             try (DiskFile file = disk.open(root.resolve("file-" + direct), Open.CREATE_NEW)) {
                 ByteBuffer source = buffer(10, direct).put(bytes("0123456789")).flip();
@@ -219,7 +219,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void truncateCutsAndDoesNotLengthen() throws IOException {
+    void truncateOnlyShrinks() throws IOException {
         store("file", "0123456789");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ_WRITE)) {
             file.truncate(10);
@@ -236,7 +236,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void negativeOffsetsAreRefused() throws IOException {
+    void rejectsNegativeOffsets() throws IOException {
         try (DiskFile file = disk.open(root.resolve("file"), Open.CREATE)) {
             assertThatIllegalArgumentException().isThrownBy(() -> file.read(buffer(1, true), -1));
             assertThatIllegalArgumentException().isThrownBy(() -> file.readNow(buffer(1, true), -1));
@@ -258,7 +258,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void afterCloseEveryCallIsRefused() throws IOException {
+    void rejectsCallsAfterClose() throws IOException {
         DiskFile file = disk.open(root.resolve("file"), Open.CREATE);
         file.write(text("content"), 0);
         file.sync();
@@ -275,7 +275,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void anOpenFileOutlivesItsName() throws IOException {
+    void openFileSurvivesUnlink() throws IOException {
         store("file", "content");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             disk.delete(root.resolve("file"));
@@ -285,7 +285,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void oneFileOpenedTwiceIsOneFile() throws IOException {
+    void handlesShareContent() throws IOException {
         try (DiskFile writer = disk.open(root.resolve("file"), Open.CREATE);
                 DiskFile reader = disk.open(root.resolve("file"), Open.READ)) {
             writer.write(text("seen"), 0);
@@ -294,7 +294,7 @@ public abstract class DiskFileContract {
     }
 
     @Test
-    void manyReadAndWriteAtOnce() throws Exception {
+    void supportsConcurrentReadsAndWrites() throws Exception {
         int threads = 4;
         int slots = 64;
         int slotBytes = 3000;

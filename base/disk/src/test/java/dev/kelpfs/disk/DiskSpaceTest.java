@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class DiskSpaceTest {
     @Test
-    void countsShares() {
+    void computesUsage() {
         assertThat(new DiskSpace(200, 50).freePercent()).isEqualTo(25.0);
         assertThat(new DiskSpace(200, 50).usedBytes()).isEqualTo(150);
         assertThat(new DiskSpace(0, 0).freePercent()).isZero();

@@ -23,26 +23,26 @@ final class ArgumentScanner {
     }
 
     /** Adds the flags to {@code values}. If a flag is repeated, the last value wins. */
-    End run(Map<String, Value> values) throws WrongFlagException {
+    End run(Map<String, Value> values) throws InvalidFlagException {
         while (next < arguments.size()) {
             String argument = arguments.get(next);
             if (argument.length() < 2 || argument.charAt(0) != '-') return End.POSITIONALS;
             next++;
             if (argument.equals("--")) return End.POSITIONALS;
             String body = argument.substring(argument.startsWith("--") ? 2 : 1);
-            if (body.isEmpty() || body.startsWith("-") || body.startsWith("=")) throw WrongFlagException.badSyntax(argument);
+            if (body.isEmpty() || body.startsWith("-") || body.startsWith("=")) throw InvalidFlagException.badSyntax(argument);
             int equals = body.indexOf('=');
             String name = equals < 0 ? body : body.substring(0, equals);
             Flag flag = table.find(name).orElse(null);
             if (flag == null) {
                 if (name.equals("h") || name.equals("help")) return End.HELP;
-                throw WrongFlagException.unknown(name, table.nearest(name));
+                throw InvalidFlagException.unknown(name, table.nearest(name));
             }
             String text = equals >= 0 ? body.substring(equals + 1) : valueAfter(flag);
             try {
                 flag.type().check(text);
             } catch (BadValueException bad) {
-                throw WrongFlagException.badValue(flag, text, bad);
+                throw InvalidFlagException.badValue(flag, text, bad);
             }
             values.put(name, new Value(text, Origin.COMMAND_LINE));
         }
@@ -53,9 +53,9 @@ final class ArgumentScanner {
         return arguments.subList(next, arguments.size());
     }
 
-    private String valueAfter(Flag flag) throws WrongFlagException {
+    private String valueAfter(Flag flag) throws InvalidFlagException {
         if (flag.isSwitch()) return "true";
-        if (next == arguments.size()) throw WrongFlagException.noValue(flag);
+        if (next == arguments.size()) throw InvalidFlagException.noValue(flag);
         return arguments.get(next++);
     }
 }

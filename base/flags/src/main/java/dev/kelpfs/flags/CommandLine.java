@@ -39,17 +39,17 @@ public final class CommandLine {
      * @param subcommandOptionsFile the file named after the sub-command; used if neither these arguments nor the
      *     environment name one
      */
-    public ParseResult read(List<String> arguments, Optional<String> optionsFileBehind) {
+    public ParseResult read(List<String> arguments, Optional<String> subcommandOptionsFile) {
         try {
             Map<String, Value> values = new HashMap<>();
             ArgumentScanner scan = new ArgumentScanner(table, arguments);
-            if (scan.run(values) == ArgumentScanner.End.HELP) return new ParseResult.HelpAsked();
+            if (scan.run(values) == ArgumentScanner.End.HELP) return new ParseResult.HelpRequested();
             addEnvironment(values);
-            optionsFileBehind.ifPresent(file -> values.putIfAbsent(FlagTable.OPTIONS, new Value(file, Origin.COMMAND_LINE)));
+            subcommandOptionsFile.ifPresent(file -> values.putIfAbsent(FlagTable.OPTIONS, new Value(file, Origin.COMMAND_LINE)));
             addOptionsFile(values);
             return new ParseResult.Parsed(new FlagValues(table, values), scan.positionals());
-        } catch (WrongFlagException wrong) {
-            return new ParseResult.Refused(wrong.lines());
+        } catch (InvalidFlagException invalid) {
+            return new ParseResult.Rejected(invalid.lines());
         }
     }
 
@@ -66,20 +66,20 @@ public final class CommandLine {
         return Optional.empty();
     }
 
-    private void addEnvironment(Map<String, Value> values) throws WrongFlagException {
+    private void addEnvironment(Map<String, Value> values) throws InvalidFlagException {
         for (Flag flag : table.flags()) {
             String text = environment.get(table.variable(flag));
             if (text == null || values.containsKey(flag.name())) continue;
             try {
                 flag.type().check(text);
             } catch (BadValueException bad) {
-                throw WrongFlagException.badVariable(flag, text, bad, table.variable(flag));
+                throw InvalidFlagException.badVariable(flag, text, bad, table.variable(flag));
             }
             values.put(flag.name(), new Value(text, Origin.ENVIRONMENT));
         }
     }
 
-    private void addOptionsFile(Map<String, Value> values) throws WrongFlagException {
+    private void addOptionsFile(Map<String, Value> values) throws InvalidFlagException {
         Value named = values.get(FlagTable.OPTIONS);
         if (named == null || named.text().isEmpty()) return;
         Map<String, Value> fromFile = new HashMap<>();
@@ -91,18 +91,18 @@ public final class CommandLine {
             try {
                 flag.type().check(text);
             } catch (BadValueException bad) {
-                throw WrongFlagException.badOption(flag, text, bad);
+                throw InvalidFlagException.badOption(flag, text, bad);
             }
             fromFile.put(flag.name(), new Value(text, Origin.OPTIONS_FILE));
         }
         fromFile.forEach(values::putIfAbsent);
     }
 
-    private String readOptions(String file) throws WrongFlagException {
+    private String readOptions(String file) throws InvalidFlagException {
         try {
-            return files.read(LocalPath.of(file)).orElseThrow(() -> WrongFlagException.noOptionsFile(file, "no such file"));
+            return files.read(LocalPath.of(file)).orElseThrow(() -> InvalidFlagException.noOptionsFile(file, "no such file"));
         } catch (IOException unreadable) {
-            throw WrongFlagException.noOptionsFile(file, String.valueOf(unreadable.getMessage()));
+            throw InvalidFlagException.noOptionsFile(file, String.valueOf(unreadable.getMessage()));
         }
     }
 }

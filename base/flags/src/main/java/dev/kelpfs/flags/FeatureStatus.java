@@ -3,14 +3,14 @@ package dev.kelpfs.flags;
 /** The support status of a flag's feature. */
 public sealed interface FeatureStatus {
     /** The value is used. */
-    record Works() implements FeatureStatus {}
+    record Supported() implements FeatureStatus {}
 
     /**
      * The flag is accepted for compatibility but has no effect yet. Setting it logs a message at startup.
      *
      * @param what the missing feature and the fallback behavior, phrased as the end of a sentence
      */
-    record Later(String what) implements FeatureStatus {}
+    record Ignored(String what) implements FeatureStatus {}
 
     /**
      * The flag is accepted for compatibility, but Kelp does not need it. Setting it logs a message.
@@ -25,5 +25,5 @@ public sealed interface FeatureStatus {
      *
      * @param what the missing feature and the alternative, phrased as the end of a sentence
      */
-    record Refused(String what) implements FeatureStatus {}
+    record Rejected(String what) implements FeatureStatus {}
 }

@@ -13,8 +13,8 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
     public Flag {
         try {
             type.check(defaultText);
-        } catch (BadValueException wrong) {
-            throw new IllegalArgumentException("default \"" + defaultText + "\" for -" + name + " is not a valid " + type, wrong);
+        } catch (BadValueException invalid) {
+            throw new IllegalArgumentException("default \"" + defaultText + "\" for -" + name + " is not a valid " + type, invalid);
         }
     }
 
@@ -23,27 +23,27 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
     }
 
     public static Flag text(String name, String defaultText, String help) {
-        return new Flag(name, FlagType.TEXT, defaultText, help, new FeatureStatus.Works());
+        return new Flag(name, FlagType.TEXT, defaultText, help, new FeatureStatus.Supported());
     }
 
     public static Flag toggle(String name, boolean on, String help) {
-        return new Flag(name, FlagType.SWITCH, Boolean.toString(on), help, new FeatureStatus.Works());
+        return new Flag(name, FlagType.SWITCH, Boolean.toString(on), help, new FeatureStatus.Supported());
     }
 
     public static Flag integer(String name, long value, String help) {
-        return new Flag(name, FlagType.INTEGER, Long.toString(value), help, new FeatureStatus.Works());
+        return new Flag(name, FlagType.INTEGER, Long.toString(value), help, new FeatureStatus.Supported());
     }
 
     public static Flag unsigned(String name, long value, String help) {
-        return new Flag(name, FlagType.UNSIGNED, Long.toUnsignedString(value), help, new FeatureStatus.Works());
+        return new Flag(name, FlagType.UNSIGNED, Long.toUnsignedString(value), help, new FeatureStatus.Supported());
     }
 
     public static Flag decimal(String name, String value, String help) {
-        return new Flag(name, FlagType.DECIMAL, value, help, new FeatureStatus.Works());
+        return new Flag(name, FlagType.DECIMAL, value, help, new FeatureStatus.Supported());
     }
 
     public static Flag duration(String name, String value, String help) {
-        return new Flag(name, FlagType.DURATION, value, help, new FeatureStatus.Works());
+        return new Flag(name, FlagType.DURATION, value, help, new FeatureStatus.Supported());
     }
 
     /**
@@ -51,8 +51,8 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
      *
      * @param what the missing feature, as a noun phrase for the startup message
      */
-    public Flag later(String what) {
-        return new Flag(name, type, defaultText, help, new FeatureStatus.Later(what), secrecy);
+    public Flag ignored(String what) {
+        return new Flag(name, type, defaultText, help, new FeatureStatus.Ignored(what), secrecy);
     }
 
     /**
@@ -69,8 +69,8 @@ public record Flag(String name, FlagType type, String defaultText, String help, 
      *
      * @param what the missing feature, as a noun phrase for the error message
      */
-    public Flag refused(String what) {
-        return new Flag(name, type, defaultText, help, new FeatureStatus.Refused(what), secrecy);
+    public Flag rejected(String what) {
+        return new Flag(name, type, defaultText, help, new FeatureStatus.Rejected(what), secrecy);
     }
 
     /** Returns a copy whose value is redacted when displayed. */

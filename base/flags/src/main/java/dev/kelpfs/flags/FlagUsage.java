@@ -43,10 +43,10 @@ public final class FlagUsage {
             text.append(" (default ").append(shownDefault(flag)).append(')');
         }
         switch (flag.support()) {
-            case FeatureStatus.Works _ -> { }
-            case FeatureStatus.Later _ -> text.append(" [not supported yet]");
+            case FeatureStatus.Supported _ -> { }
+            case FeatureStatus.Ignored _ -> text.append(" [not supported yet]");
             case FeatureStatus.Unneeded _ -> text.append(" [no effect]");
-            case FeatureStatus.Refused _ -> text.append(" [not supported yet, rejected]");
+            case FeatureStatus.Rejected _ -> text.append(" [not supported yet, rejected]");
         }
         text.append('\n');
     }

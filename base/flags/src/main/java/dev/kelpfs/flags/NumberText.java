@@ -37,8 +37,8 @@ final class NumberText {
         } catch (NumberFormatException notANumber) {
             throw BadValueException.unreadable();
         }
-        boolean written = digits.endsWith("Infinity");
-        if (Double.isInfinite(value) && !written) throw BadValueException.outOfRange();
+        boolean isExplicitInfinity = digits.endsWith("Infinity");
+        if (Double.isInfinite(value) && !isExplicitInfinity) throw BadValueException.outOfRange();
         return value;
     }
 

@@ -16,11 +16,11 @@ public sealed interface ParseResult {
     }
 
     /** {@code -h} or {@code -help} was given. */
-    record HelpAsked() implements ParseResult {}
+    record HelpRequested() implements ParseResult {}
 
     /** The command line is invalid. The lines explain why; the first uses SeaweedFS's wording. */
-    record Refused(List<String> lines) implements ParseResult {
-        public Refused {
+    record Rejected(List<String> lines) implements ParseResult {
+        public Rejected {
             lines = List.copyOf(lines);
         }
     }

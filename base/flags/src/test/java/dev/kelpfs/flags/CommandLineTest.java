@@ -41,13 +41,13 @@ class CommandLineTest {
         return (ParseResult.Parsed) parsing;
     }
 
-    private static String refusal(ParseResult parsing) {
-        assertThat(parsing).isInstanceOf(ParseResult.Refused.class);
-        return ((ParseResult.Refused) parsing).lines().getFirst();
+    private static String rejection(ParseResult parsing) {
+        assertThat(parsing).isInstanceOf(ParseResult.Rejected.class);
+        return ((ParseResult.Rejected) parsing).lines().getFirst();
     }
 
     @Test
-    void oneDashAndTwoAreTheSameAndAValueFollowsAnEqualsSignOrABlank() {
+    void acceptsAllDashAndSeparatorForms() {
         for (String[] line : List.of(new String[] {"-port=1"}, new String[] {"--port=1"}, new String[] {"-port", "1"},
                 new String[] {"--port", "1"})) {
             assertThat(parsed(line).values().integer("port")).isEqualTo(1);
@@ -55,7 +55,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aSwitchTakesAValueOnlyWithAnEqualsSign() {
+    void booleanValueRequiresEqualsSign() {
         assertThat(parsed("-on").values().isOn("on")).isTrue();
         assertThat(parsed("-on=false").values().isOn("on")).isFalse();
         ParseResult.Parsed loose = parsed("-on", "false");
@@ -66,41 +66,41 @@ class CommandLineTest {
     @ParameterizedTest
     @CsvSource({"1,true", "0,false", "t,true", "f,false", "T,true", "F,false", "true,true", "false,false", "TRUE,true",
         "FALSE,false", "True,true", "False,false"})
-    void readsSwitches(String text, boolean value) {
+    void parsesBooleans(String text, boolean value) {
         assertThat(parsed("-on=" + text).values().isOn("on")).isEqualTo(value);
     }
 
     @ParameterizedTest
     @CsvSource({"10,10", "-7,-7", "+7,7", "0x1f,31", "0X1F,31", "017,15", "0o17,15", "0b101,5", "1_000,1000", "0x_1f,31",
         "0_7,7", "0,0", "-0x10,-16", "9223372036854775807,9223372036854775807", "-9223372036854775808,-9223372036854775808"})
-    void readsIntegers(String text, long value) {
+    void parsesIntegers(String text, long value) {
         assertThat(parsed("-port=" + text).values().integer("port")).isEqualTo(value);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "x", "1.5", "0x", "08", "0b2", "1__0", "_1", "1_", "tcp://1.2.3.4:80", "1e3", "--1", "0x-1"})
-    void refusesWhatIsNoInteger(String text) {
-        assertThat(refusal(read(Map.of(), "", "-port=" + text)))
+    void rejectsInvalidInteger(String text) {
+        assertThat(rejection(read(Map.of(), "", "-port=" + text)))
                 .isEqualTo("invalid value \"" + text + "\" for flag -port: parse error");
     }
 
     @Test
-    void tellsNumbersThatDoNotFit() {
-        assertThat(refusal(read(Map.of(), "", "-port=9223372036854775808"))).endsWith("-port: value out of range");
-        assertThat(refusal(read(Map.of(), "", "-sizeMB=18446744073709551616"))).endsWith("-sizeMB: value out of range");
-        assertThat(refusal(read(Map.of(), "", "-share=1e999"))).endsWith("-share: value out of range");
+    void reportsOutOfRangeNumbers() {
+        assertThat(rejection(read(Map.of(), "", "-port=9223372036854775808"))).endsWith("-port: value out of range");
+        assertThat(rejection(read(Map.of(), "", "-sizeMB=18446744073709551616"))).endsWith("-sizeMB: value out of range");
+        assertThat(rejection(read(Map.of(), "", "-share=1e999"))).endsWith("-share: value out of range");
         assertThat(parsed("-sizeMB=18446744073709551615").values().unsigned("sizeMB")).isEqualTo(-1L);
-        assertThat(refusal(read(Map.of(), "", "-sizeMB=-1"))).endsWith("parse error");
+        assertThat(rejection(read(Map.of(), "", "-sizeMB=-1"))).endsWith("parse error");
     }
 
     @Test
     void readsDecimalsAndDurations() {
         assertThat(parsed("-share=.5").values().decimal("share")).isEqualTo(0.5);
         assertThat(parsed("-share=1e-1").values().decimal("share")).isEqualTo(0.1);
-        assertThat(refusal(read(Map.of(), "", "-share=0.5f"))).endsWith("parse error");
+        assertThat(rejection(read(Map.of(), "", "-share=0.5f"))).endsWith("parse error");
         assertThat(parsed("-wait=1h30m").values().duration("wait")).isEqualTo(Duration.ofMinutes(90));
         assertThat(parsed("-wait=0").values().duration("wait")).isZero();
-        assertThat(refusal(read(Map.of(), "", "-wait=5"))).isEqualTo("invalid value \"5\" for flag -wait: parse error");
+        assertThat(rejection(read(Map.of(), "", "-wait=5"))).isEqualTo("invalid value \"5\" for flag -wait: parse error");
     }
 
     @Test
@@ -112,12 +112,12 @@ class CommandLineTest {
     }
 
     @Test
-    void theLastOfARepeatedFlagWins() {
+    void lastRepeatedFlagWins() {
         assertThat(parsed("-port=1", "-port=2").values().integer("port")).isEqualTo(2);
     }
 
     @Test
-    void anEmptyTextIsAValue() {
+    void acceptsEmptyStringValue() {
         ParseResult.Parsed line = parsed("-dir=", "-volumeId", "");
         assertThat(line.values().text("dir")).isEmpty();
         assertThat(line.values().isGiven("dir")).isTrue();
@@ -125,27 +125,27 @@ class CommandLineTest {
     }
 
     @Test
-    void saysWhatIsWrongInTheReferencesWords() {
-        assertThat(refusal(read(Map.of(), "", "-x"))).isEqualTo("flag provided but not defined: -x");
-        assertThat(refusal(read(Map.of(), "", "--x=1"))).isEqualTo("flag provided but not defined: -x");
-        assertThat(refusal(read(Map.of(), "", "-port"))).isEqualTo("flag needs an argument: -port");
-        assertThat(refusal(read(Map.of(), "", "---port"))).isEqualTo("bad flag syntax: ---port");
-        assertThat(refusal(read(Map.of(), "", "-=1"))).isEqualTo("bad flag syntax: -=1");
-        assertThat(refusal(read(Map.of(), "", "-on=yes")))
+    void errorsMatchSeaweedWording() {
+        assertThat(rejection(read(Map.of(), "", "-x"))).isEqualTo("flag provided but not defined: -x");
+        assertThat(rejection(read(Map.of(), "", "--x=1"))).isEqualTo("flag provided but not defined: -x");
+        assertThat(rejection(read(Map.of(), "", "-port"))).isEqualTo("flag needs an argument: -port");
+        assertThat(rejection(read(Map.of(), "", "---port"))).isEqualTo("bad flag syntax: ---port");
+        assertThat(rejection(read(Map.of(), "", "-=1"))).isEqualTo("bad flag syntax: -=1");
+        assertThat(rejection(read(Map.of(), "", "-on=yes")))
                 .isEqualTo("invalid boolean value \"yes\" for -on: parse error");
-        assertThat(refusal(read(Map.of(), "", "-test.run=x"))).isEqualTo("flag provided but not defined: -test.run");
+        assertThat(rejection(read(Map.of(), "", "-test.run=x"))).isEqualTo("flag provided but not defined: -test.run");
     }
 
     @Test
-    void namesTheNearestFlag() {
+    void suggestsClosestFlag() {
         assertThat(read(Map.of(), "", "-prot=1")).isEqualTo(
-                new ParseResult.Refused(List.of("flag provided but not defined: -prot", "did you mean -port?")));
+                new ParseResult.Rejected(List.of("flag provided but not defined: -prot", "did you mean -port?")));
     }
 
     @Test
-    void helpIsAskedForByThreeSpellings() {
+    void acceptsAllHelpSpellings() {
         for (String help : List.of("-h", "-help", "--help")) {
-            assertThat(read(Map.of(), "", help)).isEqualTo(new ParseResult.HelpAsked());
+            assertThat(read(Map.of(), "", help)).isEqualTo(new ParseResult.HelpRequested());
         }
     }
 
@@ -165,7 +165,7 @@ class CommandLineTest {
     }
 
     @Test
-    void variablesAreNamedAfterTheFlagAndGlobalOnesHaveAPrefix() {
+    void derivesVariableNamesAndPrefixesGlobalOnes() {
         assertThat(accepted(read(Map.of("PORT_GRPC", "7", "VOLUMEID", "3"), "")).values().integer("port.grpc")).isEqualTo(7);
         FlagTable global = FlagTable.global(List.of(Flag.integer("v", 0, "verbosity")));
         ParseResult read = new CommandLine(global, Map.of("V", "1", "WEED_V", "2"), file -> Optional.empty()).read(List.of());
@@ -173,12 +173,12 @@ class CommandLineTest {
     }
 
     @Test
-    void aBadVariableIsAnErrorUnlessTheCommandLineHidesIt() {
+    void rejectsInvalidVariableUnlessOverridden() {
         Map<String, String> environment = Map.of("PORT", "tcp://10.0.0.1:80");
-        assertThat(refusal(read(environment, "")))
+        assertThat(rejection(read(environment, "")))
                 .isEqualTo("invalid value \"tcp://10.0.0.1:80\" for environment variable port: parse error");
         assertThat(accepted(read(environment, "", "-port=1")).values().integer("port")).isEqualTo(1);
-        assertThat(refusal(read(Map.of("PORT", ""), "")))
+        assertThat(rejection(read(Map.of("PORT", ""), "")))
                 .isEqualTo("invalid value \"\" for environment variable port: parse error");
         assertThat(accepted(read(Map.of("DIR", ""), "")).values().isGiven("dir")).isTrue();
     }
@@ -206,16 +206,16 @@ class CommandLineTest {
     }
 
     @Test
-    void aBadOptionsFileIsAnError() {
-        assertThat(refusal(read(Map.of(), "port = 1", "-options=my.options")))
+    void rejectsInvalidOptionsFile() {
+        assertThat(rejection(read(Map.of(), "port = 1", "-options=my.options")))
                 .isEqualTo("invalid value \"= 1\" for configuration variable port: parse error");
-        assertThat(refusal(read(Map.of(), "", "-options=missing")))
+        assertThat(rejection(read(Map.of(), "", "-options=missing")))
                 .isEqualTo("cannot read the options file missing: no such file");
         assertThat(accepted(read(Map.of(), "port=x", "-options=")).values().integer("port")).isEqualTo(8080);
     }
 
     @Test
-    void globalFlagsMayStandInTheFileThatTheSubCommandNames() {
+    void readsGlobalFlagsFromSubcommandOptionsFile() {
         List<String> line = List.of("server", "-dir=x", "--options", "my.options");
         assertThat(CommandLine.optionsFileIn(line)).contains("my.options");
         ParseResult read = new CommandLine(TABLE, Map.of(), file -> text(file, "port=3")).read(line, CommandLine.optionsFileIn(line));
@@ -227,7 +227,7 @@ class CommandLineTest {
     void listsFlagsSortedWithTypeHelpAndDefault() {
         assertThat(FlagUsage.of(FlagTable.of(List.of(
                         Flag.text("z", "a\"b", "last"), Flag.toggle("v", true, "one letter"), Flag.integer("n", 0, "none shown"),
-                        Flag.duration("wait", "24h", "two\nlines").later("waiting")))))
+                        Flag.duration("wait", "24h", "two\nlines").ignored("waiting")))))
                 .isEqualTo("  -n int\n    \tnone shown\n  -options string\n    \tfile of flag values, one name=value" + " per line\n  -v\tone letter (default true)\n  -wait duration\n    \ttwo\n    \tlines" + " (default 24h0m0s) [not supported yet]\n  -z string\n    \tlast (default \"a\\\"b\")\n");
     }
 }

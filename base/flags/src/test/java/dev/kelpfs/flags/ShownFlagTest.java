@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how a command line is displayed to others. */
 class ShownFlagTest {
     @Test
-    void secretsOnlySayThatTheyAreSet() {
+    void masksSecrets() {
         FlagTable table = FlagTable.bare(List.of(Flag.text("password", "", "").secret(), Flag.text("other", "", "").secret(),
                 Flag.text("queue", "", ""), Flag.toggle("on", true, ""), Flag.integer("port", 80, "")));
         ParseResult read = new CommandLine(table, Map.of("PORT", "81"), path -> Optional.empty())

@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 public final class BodyQueue implements BodyReader {
     private final int windowBytes;
     private final BufferBudget budget;
-    private final Runnable onWanted;
-    private final Runnable onRoom;
+    private final Runnable onDemand;
+    private final Runnable onSpace;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     @GuardedBy("lock")
     private final Deque<ByteBuf> pieces = new ArrayDeque<>();
     @GuardedBy("lock")
-    private int waitingBytes;
+    private int queuedBytes;
     @GuardedBy("lock")
     private boolean full;
     @GuardedBy("lock")
@@ -42,8 +42,8 @@ public final class BodyQueue implements BodyReader {
      * @param onDemand called by the reader before it first blocks; no pieces need to be added until then
      * @param onSpace called by the reader when a full queue has space again
      */
-    public BodyQueue(int windowBytes, Runnable onWanted, Runnable onRoom) {
-        this(windowBytes, new BufferBudget(Long.MAX_VALUE), onWanted, onRoom);
+    public BodyQueue(int windowBytes, Runnable onDemand, Runnable onSpace) {
+        this(windowBytes, new BufferBudget(Long.MAX_VALUE), onDemand, onSpace);
     }
 
     /**
@@ -51,11 +51,11 @@ public final class BodyQueue implements BodyReader {
      *
      * @param budget the memory budget shared by all connections
      */
-    BodyQueue(int windowBytes, BufferBudget budget, Runnable onWanted, Runnable onRoom) {
+    BodyQueue(int windowBytes, BufferBudget budget, Runnable onDemand, Runnable onSpace) {
         this.windowBytes = windowBytes;
         this.budget = budget;
-        this.onWanted = onWanted;
-        this.onRoom = onRoom;
+        this.onDemand = onDemand;
+        this.onSpace = onSpace;
     }
 
     /**
@@ -71,11 +71,11 @@ public final class BodyQueue implements BodyReader {
                 return true;
             }
             pieces.addLast(piece);
-            waitingBytes += piece.readableBytes();
+            queuedBytes += piece.readableBytes();
             budget.acquired(piece.readableBytes());
             // The queue stays full until the reader calls onSpace, because the producer has paused and is waiting for
             // that call.
-            if (waitingBytes >= window()) full = true;
+            if (queuedBytes >= window()) full = true;
             changed.signal();
             return !full;
         } finally {
@@ -126,20 +126,20 @@ public final class BodyQueue implements BodyReader {
     @Override
     public int read(ByteBuffer target) throws IOException {
         if (!target.hasRemaining()) return 0;
-        boolean room;
+        boolean hasSpace;
         int moved;
         lock.lock();
         try {
             if (!await()) return END;
             moved = move(target);
-            waitingBytes -= moved;
+            queuedBytes -= moved;
             budget.released(moved);
-            room = full && waitingBytes <= window() / 2;
-            if (room) full = false;
+            hasSpace = full && queuedBytes <= window() / 2;
+            if (hasSpace) full = false;
         } finally {
             lock.unlock();
         }
-        if (room) onRoom.run();
+        if (hasSpace) onSpace.run();
         return moved;
     }
 
@@ -157,7 +157,7 @@ public final class BodyQueue implements BodyReader {
             if (complete) return false;
             if (!requested) {
                 requested = true;
-                onWanted.run();
+                onDemand.run();
             }
             try {
                 changed.await();
@@ -191,7 +191,7 @@ public final class BodyQueue implements BodyReader {
     private void dropAll() {
         pieces.forEach(ByteBuf::release);
         pieces.clear();
-        budget.released(waitingBytes);
-        waitingBytes = 0;
+        budget.released(queuedBytes);
+        queuedBytes = 0;
     }
 }

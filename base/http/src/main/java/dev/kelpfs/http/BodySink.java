@@ -20,7 +20,7 @@ public interface BodySink {
     void write(ByteBuf source) throws IOException, InterruptedException;
 
     /** Returns whether {@link #write(FileBytes)} is supported. */
-    default boolean takesFiles() {
+    default boolean acceptsFiles() {
         return false;
     }
 

@@ -45,12 +45,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private ChannelHandlerContext context;
     private @Nullable HttpExchange current;
     private long requests;
-    private boolean answered;
-    private boolean continueOwed;
+    private boolean responseSent;
+    private boolean continuePending;
     private boolean inputEnded;
     private boolean closing;
     private boolean lingering;
-    private boolean headRefused;
+    private boolean headRejected;
     private boolean unflushed;
     /** Set once the connection has upgraded from HTTP to the message protocol. */
     private @Nullable MessageServerChannel messages;
@@ -104,7 +104,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     boolean isCurrent(HttpExchange exchange) {
-        return current == exchange && !answered && context.channel().isActive();
+        return current == exchange && !responseSent && context.channel().isActive();
     }
 
     /** Returns whether the decoder must pause. */
@@ -169,7 +169,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         current = null;
         if (exchange == null) return;
         body.abort(new RequestBodyException(400, "the client closed the connection in the middle of the request"));
-        if (!answered) observeEnd(exchange, 0);
+        if (!responseSent) observeEnd(exchange, 0);
         exchange.end();
         body.releaseTargets();
     }
@@ -177,7 +177,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) LOG.debug("connection {} failed", ctx.channel(), cause);
-        else if (cause.getCause() instanceof SSLException refusal) LOG.info("TLS connection {} rejected: {}", ctx.channel(), refusal.getMessage());
+        else if (cause.getCause() instanceof SSLException rejection) LOG.info("TLS connection {} rejected: {}", ctx.channel(), rejection.getMessage());
         else LOG.warn("closing connection {} after an unexpected failure", ctx.channel(), cause);
         ctx.close();
     }
@@ -189,8 +189,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             handOver(exchange, then);
         } else if (!body.isUndecided()) {
             throw new IllegalStateException("the request body already has a consumer");
-        } else if (body.announcedBytes() > maxBytes) {
-            exchange.fail(new HttpException(413, "request body of " + body.announcedBytes() + " bytes exceeds this endpoint's limit of " + maxBytes + " bytes"));
+        } else if (body.declaredBytes() > maxBytes) {
+            exchange.fail(new HttpException(413, "request body of " + body.declaredBytes() + " bytes exceeds this endpoint's limit of " + maxBytes + " bytes"));
         } else {
             body.collect(maxBytes, then);
             sendContinue();
@@ -216,7 +216,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void moreBody() {
-        body.queueHasRoom();
+        body.queueHasSpace();
         resume();
     }
 
@@ -240,13 +240,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return exchange.isKeepAliveWanted()
                 && !response.isClosing()
                 && !serverContext.isDraining()
-                && !continueOwed
+                && !continuePending
                 && body.isDrainable(serverContext.options().limits().drainBytes());
     }
 
     /** Called after the last byte of a response has been written. */
     void responded(HttpExchange exchange, int status, boolean keepAlive) {
-        answered = true;
+        responseSent = true;
         observeEnd(exchange, status);
         exchange.releaseCollected();
         if (keepAlive) body.discard();
@@ -263,7 +263,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         // Deferred, because the decoder is on the call stack and has not yet reported the end of this request.
         loop().execute(() -> {
             if (!isCurrent(exchange)) return;
-            answered = true;
+            responseSent = true;
             observeEnd(exchange, ResponseWriter.SWITCHING);
             writer.writeSwitch(protocol);
             current = null;
@@ -298,7 +298,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         switch (idleTimer.check(snapshot, nowNanos)) {
             case WAIT -> { }
             case CLOSE -> closeNow();
-            case HEAD_TOO_SLOW -> refuse(new HttpException(408, "timed out reading the request headers"));
+            case HEAD_TOO_SLOW -> reject(new HttpException(408, "timed out reading the request headers"));
             case BODY_TOO_SLOW -> {
                 abort(new RequestBodyException(408, "the request body arrived too slowly"));
                 afterDecoding();
@@ -321,26 +321,26 @@ final class Connection extends ChannelInboundHandlerAdapter {
             requests++;
             long length = RequestHeadValidator.bodyLength(head, serverContext.options().limits().maxHeaders());
             RequestTarget target = RequestTarget.parse(head.uri());
-            continueOwed = RequestHeadValidator.expectsContinue(head);
+            continuePending = RequestHeadValidator.expectsContinue(head);
             body.begin(length);
             Request request = new Request(head, target, length, context.channel());
             exchange = new HttpExchange(this, request, HttpUtil.isKeepAlive(head), serverContext.nowForObserver());
         } catch (HttpException bad) {
             ReferenceCountUtil.release(head);
-            refuse(bad);
+            reject(bad);
             return;
         }
         current = exchange;
-        answered = false;
+        responseSent = false;
         // No handler reads an empty body, but clients such as boto3 still wait for 100 Continue and would mistake the
         // next response for this one.
         if (body.isComplete()) sendContinue();
         try {
             long max = serverContext.options().limits().maxBodyBytes();
-            if (body.announcedBytes() > max) {
-                throw new HttpException(413, "request body of " + body.announcedBytes() + " bytes exceeds the limit of " + max + " bytes");
+            if (body.declaredBytes() > max) {
+                throw new HttpException(413, "request body of " + body.declaredBytes() + " bytes exceeds the limit of " + max + " bytes");
             }
-            CrossSiteRequests.check(exchange.request(), serverContext.options().changesFrom());
+            CrossSiteRequests.check(exchange.request(), serverContext.options().allowedOrigins());
             serverContext.routes().find(exchange.request()).handle(exchange);
         } catch (Throwable failure) {
             exchange.failUnlessResponded(failure);
@@ -358,7 +358,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             abort(new RequestBodyException(400, "malformed chunked encoding in the request body"));
             return;
         }
-        if (content.content().isReadable()) continueOwed = false;
+        if (content.content().isReadable()) continuePending = false;
         HttpLimits limits = serverContext.options().limits();
         switch (body.accept(content.content(), context.alloc(), limits.maxBodyBytes(), limits.drainBytes())) {
             case TOO_LARGE -> abort(new RequestBodyException(413, "the request body exceeds this server's size limit"));
@@ -374,7 +374,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (then != null) {
             exchange.keepCollected(body.takeCollected(context.alloc()));
             handOver(exchange, then);
-        } else if (answered) {
+        } else if (responseSent) {
             advance();
         }
     }
@@ -393,7 +393,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         HttpExchange exchange = current;
         if (exchange == null) return;
         boolean collecting = body.abort(cause);
-        if (answered) closeAfterFlush();
+        if (responseSent) closeAfterFlush();
         else if (collecting) exchange.failUnlessResponded(cause);
     }
 
@@ -434,7 +434,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (current == null && !closing) {
             closeAfterFlush();
         } else if (current != null && body.wantsBytes()) {
-            abort(new RequestBodyException(400, "the request body was truncated after " + body.receivedBytes() + " bytes" + (body.announcedBytes() < 0 ? "" : " of " + body.announcedBytes())));
+            abort(new RequestBodyException(400, "the request body was truncated after " + body.receivedBytes() + " bytes" + (body.declaredBytes() < 0 ? "" : " of " + body.declaredBytes())));
         }
     }
 
@@ -443,9 +443,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         else context.flush();
     }
 
-    private void refuse(HttpException reason) {
-        headRefused = true;
-        writer.refuse(reason);
+    private void reject(HttpException reason) {
+        headRejected = true;
+        writer.reject(reason);
         closeAfterFlush();
     }
 
@@ -454,7 +454,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         closing = true;
         // Closing while the client is still sending would trigger a TCP reset, and the client could lose the response.
         boolean more = current == null ? decoder.holdsBytes() : !body.isComplete() || body.isBroken();
-        boolean linger = !inputEnded && (more || headRefused);
+        boolean linger = !inputEnded && (more || headRejected);
         HttpExchange exchange = current;
         current = null;
         body.releaseTargets();
@@ -472,8 +472,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void sendContinue() {
-        if (!continueOwed) return;
-        continueOwed = false;
+        if (!continuePending) return;
+        continuePending = false;
         writer.writeContinue();
     }
 

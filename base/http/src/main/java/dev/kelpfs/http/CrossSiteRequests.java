@@ -20,37 +20,37 @@ public final class CrossSiteRequests {
      *
      * @param allowedOrigins matches the origins that may make changes
      */
-    static void check(Request request, Predicate<String> admitted) {
+    static void check(Request request, Predicate<String> allowedOrigins) {
         HttpMethod method = request.method();
         if (HttpMethod.GET.equals(method) || HttpMethod.HEAD.equals(method) || HttpMethod.OPTIONS.equals(method)) return;
-        if (isForeign(request)) requireAdmitted(request, admitted);
+        if (isCrossSite(request)) requireAllowed(request, allowedOrigins);
     }
 
     /**
      * Wraps a handler that mutates state for any method, including GET, which links and images on other sites can
      * trigger.
      */
-    public static EventLoopHandler refused(EventLoopHandler handler) {
+    public static EventLoopHandler guard(EventLoopHandler handler) {
         return exchange -> {
             Request request = exchange.request();
             // Over plain HTTP, browsers do not report which page a GET originates from.
-            boolean isUnclear = request.isRead() && request.header(SITE).isEmpty()
+            boolean isAmbiguous = request.isRead() && request.header(SITE).isEmpty()
                     && request.header(HttpHeaderNames.USER_AGENT).filter(name -> name.startsWith("Mozilla/")).isPresent();
-            if (isUnclear || (request.isRead() && isForeign(request))) requireAdmitted(request, origin -> false);
+            if (isAmbiguous || (request.isRead() && isCrossSite(request))) requireAllowed(request, origin -> false);
             handler.handle(exchange);
         };
     }
 
-    private static boolean isForeign(Request request) {
+    private static boolean isCrossSite(Request request) {
         String site = request.header(SITE).orElse("");
         if (!site.isEmpty()) return !site.equals("same-origin") && !site.equals("none");
         String origin = request.header(HttpHeaderNames.ORIGIN).orElse("");
         return !origin.isEmpty() && !origin.endsWith("://" + request.header(HttpHeaderNames.HOST).orElse(""));
     }
 
-    private static void requireAdmitted(Request request, Predicate<String> admitted) {
+    private static void requireAllowed(Request request, Predicate<String> allowedOrigins) {
         String origin = request.header(HttpHeaderNames.ORIGIN).orElse("");
-        if (admitted.test(origin)) return;
+        if (allowedOrigins.test(origin)) return;
         String page = "cross-site request" + (origin.isEmpty() ? "" : " (" + origin + ")");
         throw new HttpException(403, page + " is not allowed to make changes; to allow it, add its origin to cors.allowed_origins.values in" + " security.toml; from a terminal, use curl");
     }

@@ -60,7 +60,7 @@ public interface Exchange {
      *
      * @throws IllegalStateException if a response was already sent
      */
-    void takeMessages(CharSequence protocol, MessageHandler handler);
+    void upgradeToMessages(CharSequence protocol, MessageHandler handler);
 
     /**
      * Returns whether large responses should be streamed, because slow clients are already holding a lot of memory.

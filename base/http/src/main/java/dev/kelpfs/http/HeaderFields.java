@@ -5,11 +5,11 @@ import java.util.Arrays;
 
 /** Response header fields in insertion order. Names are case-insensitive. Not thread-safe. */
 final class HeaderFields {
-    private static final int FIRST_CAPACITY = 12;
+    private static final int INITIAL_CAPACITY = 12;
     private static final boolean[] TOKEN = tokenCharacters();
 
-    private CharSequence[] names = new CharSequence[FIRST_CAPACITY];
-    private CharSequence[] values = new CharSequence[FIRST_CAPACITY];
+    private CharSequence[] names = new CharSequence[INITIAL_CAPACITY];
+    private CharSequence[] values = new CharSequence[INITIAL_CAPACITY];
     private int size;
 
     /** Returns whether {@code name} is a valid header name: one or more token characters (RFC 9110, 5.6.2). */

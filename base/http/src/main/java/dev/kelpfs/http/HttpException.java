@@ -1,12 +1,12 @@
 package dev.kelpfs.http;
 
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.core.Rejection;
 
 /**
  * An error response, thrown by a handler or the server itself and rendered by {@link ErrorResponses}. The message is
  * shown to the client.
  */
-public class HttpException extends RuntimeException implements Refusal {
+public class HttpException extends RuntimeException implements Rejection {
     private static final long serialVersionUID = 1L;
     private static final int FIRST_ERROR = 400;
     private static final int LAST_ERROR = 599;

@@ -72,9 +72,9 @@ final class HttpExchange implements Exchange {
 
     @Override
     public void offload(BlockingHandler handler) {
-        ByteBuf whole = collected;
-        if (whole == null) connection.streamBody(this);
-        else request.setBody(new CollectedBody(whole));
+        ByteBuf collectedBody = collected;
+        if (collectedBody == null) connection.streamBody(this);
+        else request.setBody(new CollectedBody(collectedBody));
         start(connection.serverContext().runtime().handlers(), () -> runBlocking(handler));
     }
 
@@ -84,7 +84,7 @@ final class HttpExchange implements Exchange {
     }
 
     @Override
-    public void takeMessages(CharSequence protocol, MessageHandler handler) {
+    public void upgradeToMessages(CharSequence protocol, MessageHandler handler) {
         if (request.contentLength() != 0) throw new HttpException(400, "a request with a body cannot upgrade the protocol");
         if (!replied.compareAndSet(false, true)) throw new IllegalStateException("response already sent");
         connection.switchTo(this, protocol, handler);
@@ -162,7 +162,7 @@ final class HttpExchange implements Exchange {
         return collected;
     }
 
-    void streamIs(StreamedResponse running) {
+    void setStream(StreamedResponse running) {
         stream = running;
     }
 
@@ -174,7 +174,7 @@ final class HttpExchange implements Exchange {
 
     /** Ends the exchange after the response or a client disconnect, aborting any stream that is still running. */
     void end() {
-        if (stream != null) stream.cut();
+        if (stream != null) stream.cancel();
         stream = null;
     }
 

@@ -108,10 +108,10 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** Like {@link #close()}, but with a shorter drain timeout. */
-    public void close(Duration atMost) {
+    public void close(Duration timeout) {
         listeners.forEach(listener -> listener.close().awaitUninterruptibly());
-        Duration usual = serverContext.options().timeouts().drain();
-        serverContext.drain(atMost.compareTo(usual) < 0 ? atMost : usual);
+        Duration configured = serverContext.options().timeouts().drain();
+        serverContext.drain(timeout.compareTo(configured) < 0 ? timeout : configured);
     }
 
     private static void bindAll(ServerContext serverContext, List<Channel> listeners) throws IOException {
@@ -129,9 +129,9 @@ public final class HttpServer implements AutoCloseable {
                 listeners.add(bound.channel());
                 if (port == 0) port = portOf(bound.channel());
             } else if (isAbsent(bound.cause())) {
-                skipped.add(refused(address, bound.cause()));
+                skipped.add(bindFailure(address, bound.cause()));
             } else {
-                throw refused(address, bound.cause());
+                throw bindFailure(address, bound.cause());
             }
         }
         if (listeners.isEmpty()) throw skipped.get(0);
@@ -139,7 +139,7 @@ public final class HttpServer implements AutoCloseable {
             InetSocketAddress address = on(requested, port);
             var bound = bootstrap.bind(address).awaitUninterruptibly();
             if (bound.isSuccess()) listeners.add(bound.channel());
-            else skipped.add(refused(address, bound.cause()));
+            else skipped.add(bindFailure(address, bound.cause()));
         }
         skipped.forEach(absent -> LOG.warn("{}; listening on the other addresses", absent.getMessage()));
     }
@@ -186,7 +186,7 @@ public final class HttpServer implements AutoCloseable {
                 || message.contains("Unsupported address type");
     }
 
-    private static IOException refused(InetSocketAddress address, Throwable cause) {
+    private static IOException bindFailure(InetSocketAddress address, Throwable cause) {
         String where = address.getHostString() + ":" + address.getPort();
         String advice = isAbsent(cause)
                 ? ": this host has no such address; choose a different -ip or -ip.bind"

@@ -26,7 +26,7 @@ public record HttpServerOptions(
         ErrorResponses errors,
         ExchangeObserver observer,
         Optional<Tls> tls,
-        Predicate<String> changesFrom) {
+        Predicate<String> allowedOrigins) {
 
     public HttpServerOptions {
         addresses = List.copyOf(addresses);
@@ -41,30 +41,30 @@ public record HttpServerOptions(
     }
 
     public HttpServerOptions withAdditionalAddresses(List<InetSocketAddress> changed) {
-        return new HttpServerOptions(addresses, changed, limits, timeouts, errors, observer, tls, changesFrom);
+        return new HttpServerOptions(addresses, changed, limits, timeouts, errors, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withLimits(HttpLimits changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, changed, timeouts, errors, observer, tls, changesFrom);
+        return new HttpServerOptions(addresses, additionalAddresses, changed, timeouts, errors, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withTimeouts(HttpTimeouts changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, changed, errors, observer, tls, changesFrom);
+        return new HttpServerOptions(addresses, additionalAddresses, limits, changed, errors, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withErrors(ErrorResponses changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, changed, observer, tls, changesFrom);
+        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, changed, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withObserver(ExchangeObserver changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, changed, tls, changesFrom);
+        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, changed, tls, allowedOrigins);
     }
 
     public HttpServerOptions withTls(Optional<Tls> changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, observer, changed, changesFrom);
+        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, observer, changed, allowedOrigins);
     }
 
-    public HttpServerOptions withChangesFrom(Predicate<String> changed) {
+    public HttpServerOptions withAllowedOrigins(Predicate<String> changed) {
         return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, observer, tls, changed);
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the body of the current request and passes it to its reader. Confined to the event loop. */
 final class IncomingBody {
-    private static final int FIRST_BUFFER_BYTES = 16 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 16 << 10;
     private static final int UNCOUNTED_BYTES = 4 << 10;
 
     private enum Mode {
@@ -23,7 +23,7 @@ final class IncomingBody {
     private final BufferBudget collecting;
     private Mode mode = Mode.COMPLETE;
     private boolean broken;
-    private long announcedBytes;
+    private long declaredBytes;
     private long receivedBytes;
     private long discardedBytes;
     private int maxCollectBytes;
@@ -51,7 +51,7 @@ final class IncomingBody {
     void begin(long lengthBytes) {
         mode = lengthBytes == 0 ? Mode.COMPLETE : Mode.UNDECIDED;
         broken = false;
-        announcedBytes = lengthBytes;
+        declaredBytes = lengthBytes;
         receivedBytes = 0;
         discardedBytes = 0;
         queueFull = false;
@@ -77,21 +77,21 @@ final class IncomingBody {
     /** Returns whether the rest of the body can still arrive and is small enough to discard. */
     boolean isDrainable(int drainBytes) {
         if (mode == Mode.COMPLETE) return !broken;
-        return !broken && (announcedBytes < 0 || announcedBytes - receivedBytes <= drainBytes);
+        return !broken && (declaredBytes < 0 || declaredBytes - receivedBytes <= drainBytes);
     }
 
     long receivedBytes() {
         return receivedBytes;
     }
 
-    long announcedBytes() {
-        return announcedBytes;
+    long declaredBytes() {
+        return declaredBytes;
     }
 
     void collect(int maxBytes, Consumer<ByteBuf> then) {
         mode = Mode.COLLECTING;
-        if (counts(announcedBytes)) {
-            countedBytes = announcedBytes < 0 ? maxBytes : (int) announcedBytes;
+        if (counts(declaredBytes)) {
+            countedBytes = declaredBytes < 0 ? maxBytes : (int) declaredBytes;
             collecting.acquired(countedBytes);
         }
         maxCollectBytes = maxBytes;
@@ -102,8 +102,8 @@ final class IncomingBody {
      * Returns whether a body of this length counts against the budget. Smaller ones cost little more than the
      * connection itself.
      */
-    static boolean counts(long announcedBytes) {
-        return announcedBytes < 0 || announcedBytes > UNCOUNTED_BYTES;
+    static boolean counts(long declaredBytes) {
+        return declaredBytes < 0 || declaredBytes > UNCOUNTED_BYTES;
     }
 
     private void stopCollecting() {
@@ -117,7 +117,7 @@ final class IncomingBody {
         queueFull = true;
     }
 
-    void queueHasRoom() {
+    void queueHasSpace() {
         queueFull = false;
     }
 
@@ -206,14 +206,14 @@ final class IncomingBody {
     }
 
     private void gather(ByteBuf piece, ByteBufAllocator allocator) {
-        boolean whole = collected == null && announcedBytes == piece.readableBytes();
+        boolean whole = collected == null && declaredBytes == piece.readableBytes();
         if (whole) {
             collected = piece;
             return;
         }
         if (collected == null) {
             // Grow the buffer as bytes arrive, so that a large Content-Length alone uses no memory.
-            int likely = announcedBytes < 0 ? piece.readableBytes() : (int) Math.min(announcedBytes, FIRST_BUFFER_BYTES);
+            int likely = declaredBytes < 0 ? piece.readableBytes() : (int) Math.min(declaredBytes, INITIAL_BUFFER_BYTES);
             collected = allocator.buffer(likely, maxCollectBytes);
         }
         collected.writeBytes(piece);

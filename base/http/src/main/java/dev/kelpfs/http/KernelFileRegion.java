@@ -15,7 +15,7 @@ final class KernelFileRegion extends AbstractReferenceCounted implements FileReg
     private final FileBytes bytes;
     private final UnixChannel channel;
     private long transferred;
-    private boolean copies;
+    private boolean usesCopy;
 
     KernelFileRegion(FileBytes bytes, UnixChannel channel) {
         this.bytes = bytes;
@@ -24,9 +24,9 @@ final class KernelFileRegion extends AbstractReferenceCounted implements FileReg
 
     @Override
     public long transferTo(WritableByteChannel target, long position) throws IOException {
-        long moved = copies ? -1 : bytes.sendTo(channel.fd().intValue(), position);
+        long moved = usesCopy ? -1 : bytes.sendTo(channel.fd().intValue(), position);
         if (moved < 0) {
-            copies = true;
+            usesCopy = true;
             moved = copy(target, position);
         }
         transferred += moved;

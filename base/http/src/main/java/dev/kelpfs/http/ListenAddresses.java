@@ -41,7 +41,7 @@ public final class ListenAddresses {
     }
 
     /** Returns the loopback address for local tools, unless one of {@code addresses} already covers it. */
-    public static List<InetSocketAddress> loopbackBeside(List<InetSocketAddress> addresses) {
+    public static List<InetSocketAddress> additionalLoopback(List<InetSocketAddress> addresses) {
         boolean reachable = addresses.stream().map(InetSocketAddress::getAddress)
                 .anyMatch(ip -> ip.isAnyLocalAddress() || ip.isLoopbackAddress());
         return reachable

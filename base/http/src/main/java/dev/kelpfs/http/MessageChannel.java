@@ -26,16 +26,16 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(MessageChannel.class);
     private static final int LENGTH_BYTES = Integer.BYTES;
     private static final int ID_BYTES = Integer.BYTES;
-    private static final int LIKELY_BYTES = 16 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 16 << 10;
     /**
      * Batch size at which messages are written immediately; larger batches would not reduce the per-message system call
      * cost.
      */
-    private static final int GATHERED_BYTES = 64 << 10;
+    private static final int BATCH_BYTES = 64 << 10;
 
     @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
-    private @Nullable ByteBuf gathered;
+    private @Nullable ByteBuf batch;
     private boolean flushing;
 
     /** Called for each message. The content is only valid until this method returns. */
@@ -55,8 +55,8 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
      * @param content appends the content to the buffer
      */
     protected final void send(int id, Consumer<ByteBuf> content) {
-        ByteBuf out = gathered == null ? context.alloc().directBuffer(LIKELY_BYTES) : gathered;
-        gathered = out;
+        ByteBuf out = batch == null ? context.alloc().directBuffer(INITIAL_BUFFER_BYTES) : batch;
+        batch = out;
         int start = out.writerIndex();
         boolean written = false;
         try {
@@ -69,7 +69,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
         } finally {
             if (!written) out.writerIndex(start);
         }
-        if (out.readableBytes() >= GATHERED_BYTES) writeGathered();
+        if (out.readableBytes() >= BATCH_BYTES) writeBatch();
         if (flushing) return;
         flushing = true;
         context.executor().execute(this::flush);
@@ -77,13 +77,13 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
 
     private void flush() {
         flushing = false;
-        writeGathered();
+        writeBatch();
         context.flush();
     }
 
-    private void writeGathered() {
-        ByteBuf out = gathered;
-        gathered = null;
+    private void writeBatch() {
+        ByteBuf out = batch;
+        batch = null;
         if (out == null) return;
         if (out.isReadable()) context.write(out, context.voidPromise());
         else out.release();
@@ -132,8 +132,8 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
 
     @Override
     public final void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        ByteBuf unsent = gathered;
-        gathered = null;
+        ByteBuf unsent = batch;
+        batch = null;
         if (unsent != null) unsent.release();
         super.channelInactive(ctx);
         closed();

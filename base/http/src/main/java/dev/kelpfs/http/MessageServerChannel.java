@@ -17,15 +17,15 @@ import org.slf4j.LoggerFactory;
  */
 final class MessageServerChannel extends MessageChannel {
     private static final Logger LOG = LoggerFactory.getLogger(MessageServerChannel.class);
-    private static final int MAX_UNANSWERED = 1024;
+    private static final int MAX_PENDING = 1024;
     /** Bounds the memory used by blocked handlers, each of which holds a copy of its message. */
-    private static final int MAX_UNANSWERED_BYTES = 4 << 20;
+    private static final int MAX_PENDING_BYTES = 4 << 20;
 
     private final MessageHandler handler;
     private final Executor handlers;
     private long messages;
-    private int unanswered;
-    private long unansweredBytes;
+    private int pending;
+    private long pendingBytes;
     private boolean draining;
     private boolean ended;
 
@@ -45,7 +45,7 @@ final class MessageServerChannel extends MessageChannel {
     }
 
     boolean isBusy() {
-        return unanswered > 0;
+        return pending > 0;
     }
 
     /** Starts reading, once this handler has exclusive use of the connection. */
@@ -60,7 +60,7 @@ final class MessageServerChannel extends MessageChannel {
     }
 
     private void endIfDrained() {
-        if (!draining || unanswered > 0 || ended || !(channel() instanceof DuplexChannel channel)) return;
+        if (!draining || pending > 0 || ended || !(channel() instanceof DuplexChannel channel)) return;
         ended = true;
         // The client receives all responses, then EOF, and closes. The task that flushes the responses was queued
         // before this one.
@@ -73,10 +73,10 @@ final class MessageServerChannel extends MessageChannel {
         // Do not start work whose response would be discarded.
         if (ended) return;
         messages++;
-        unanswered++;
+        pending++;
         int bytes = content.readableBytes();
-        unansweredBytes += bytes;
-        handler.handle(content, new Waiting(id, bytes));
+        pendingBytes += bytes;
+        handler.handle(content, new PendingMessage(id, bytes));
     }
 
     @Override
@@ -96,13 +96,13 @@ final class MessageServerChannel extends MessageChannel {
     }
 
     private void readIfPossible() {
-        boolean room = unanswered < MAX_UNANSWERED && unansweredBytes < MAX_UNANSWERED_BYTES && channel().isWritable();
-        if (channel().config().isAutoRead() != room) channel().config().setAutoRead(room);
+        boolean hasCapacity = pending < MAX_PENDING && pendingBytes < MAX_PENDING_BYTES && channel().isWritable();
+        if (channel().config().isAutoRead() != hasCapacity) channel().config().setAutoRead(hasCapacity);
     }
 
     private void respond(int id, int bytes, Consumer<ByteBuf> content) {
-        unanswered--;
-        unansweredBytes -= bytes;
+        pending--;
+        pendingBytes -= bytes;
         if (!channel().isActive()) return;
         send(id, content);
         if (!channel().config().isAutoRead()) readIfPossible();
@@ -110,11 +110,11 @@ final class MessageServerChannel extends MessageChannel {
     }
 
     /** A message awaiting its response. */
-    private final class Waiting implements MessageHandler.Sender {
+    private final class PendingMessage implements MessageHandler.Sender {
         private final int id;
         private final int bytes;
 
-        Waiting(int id, int bytes) {
+        PendingMessage(int id, int bytes) {
             this.id = id;
             this.bytes = bytes;
         }

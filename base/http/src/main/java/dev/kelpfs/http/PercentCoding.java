@@ -34,8 +34,8 @@ public final class PercentCoding {
         return out.toString();
     }
 
-    private static Optional<String> decode(String raw, boolean plusIsBlank) {
-        if (isPlain(raw, plusIsBlank)) return Optional.of(raw);
+    private static Optional<String> decode(String raw, boolean plusIsSpace) {
+        if (isPlain(raw, plusIsSpace)) return Optional.of(raw);
         byte[] bytes = new byte[raw.length()];
         int length = 0;
         for (int i = 0; i < raw.length(); i++) {
@@ -48,16 +48,16 @@ public final class PercentCoding {
                 i += 2;
             } else {
                 // The request line arrives as one char per byte, so bytes above 0x7f pass through unchanged.
-                bytes[length++] = plusIsBlank && c == '+' ? (byte) ' ' : (byte) c;
+                bytes[length++] = plusIsSpace && c == '+' ? (byte) ' ' : (byte) c;
             }
         }
         return Optional.of(new String(bytes, 0, length, StandardCharsets.UTF_8));
     }
 
-    private static boolean isPlain(String raw, boolean plusIsBlank) {
+    private static boolean isPlain(String raw, boolean plusIsSpace) {
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);
-            if (c == '%' || c >= 0x80 || (plusIsBlank && c == '+')) return false;
+            if (c == '%' || c >= 0x80 || (plusIsSpace && c == '+')) return false;
         }
         return true;
     }

@@ -13,19 +13,19 @@ final class PlainTextDetector extends ChannelInboundHandlerAdapter {
     private static final int HANDSHAKE = 22;
     private static final String REASON = "this port only accepts HTTPS\n";
 
-    private boolean refused;
+    private boolean rejected;
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (!refused && (!bytes.isReadable() || bytes.getByte(bytes.readerIndex()) == HANDSHAKE)) {
+        if (!rejected && (!bytes.isReadable() || bytes.getByte(bytes.readerIndex()) == HANDSHAKE)) {
             if (bytes.isReadable()) context.pipeline().remove(this);
             context.fireChannelRead(bytes);
             return;
         }
         bytes.release();
-        if (refused) return;
-        refused = true;
+        if (rejected) return;
+        rejected = true;
         context.writeAndFlush(ByteBufUtil.writeAscii(context.alloc(), "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\n"
                 + "Content-Length: " + REASON.length() + "\r\nConnection: close\r\n\r\n" + REASON))
                 .addListener(sent -> context.close());

@@ -18,7 +18,7 @@ public final class Request {
     /** Returned by {@link #contentLength} for a chunked body. */
     public static final long UNKNOWN_LENGTH = -1;
 
-    private static final InetSocketAddress THIS_MACHINE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final HttpRequest head;
     private final RequestTarget target;
@@ -98,14 +98,14 @@ public final class Request {
 
     /** Returns the peer's address, or a loopback address for in-process and Unix socket requests. */
     public InetSocketAddress remoteAddress() {
-        return channel != null && channel.remoteAddress() instanceof InetSocketAddress peer ? peer : THIS_MACHINE;
+        return channel != null && channel.remoteAddress() instanceof InetSocketAddress peer ? peer : LOOPBACK;
     }
 
     /**
      * Returns the address that the client connected to, or a loopback address for in-process and Unix socket requests.
      */
     public InetSocketAddress localAddress() {
-        return channel != null && channel.localAddress() instanceof InetSocketAddress here ? here : THIS_MACHINE;
+        return channel != null && channel.localAddress() instanceof InetSocketAddress here ? here : LOOPBACK;
     }
 
     /**

@@ -22,7 +22,7 @@ public final class Response {
     /** The {@code Content-Type} for plain text. */
     public static final AsciiString TEXT_TYPE = AsciiString.cached("text/plain; charset=utf-8");
 
-    static final long NOT_GIVEN = -1;
+    static final long UNSET = -1;
 
     private static final AsciiString CONTENT_TYPE_OPTIONS = AsciiString.cached("X-Content-Type-Options");
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
@@ -33,7 +33,7 @@ public final class Response {
     private final int status;
     private final HeaderFields headers = new HeaderFields();
     private ResponseBody body = ResponseBody.Empty.INSTANCE;
-    private long headLength = NOT_GIVEN;
+    private long headLength = UNSET;
     private boolean closing;
 
     private Response(int status) {
@@ -78,14 +78,14 @@ public final class Response {
      * @throws IllegalArgumentException if the name is not a token, or the header is one that the server sets
      */
     public Response header(CharSequence name, CharSequence value) {
-        refuseReserved(name);
+        rejectReserved(name);
         headers.set(name, value);
         return this;
     }
 
     /** Adds a header, keeping any existing values. Throws like {@link #header(CharSequence, CharSequence)}. */
     public Response addHeader(CharSequence name, CharSequence value) {
-        refuseReserved(name);
+        rejectReserved(name);
         headers.add(name, value);
         return this;
     }
@@ -192,7 +192,7 @@ public final class Response {
         return taken;
     }
 
-    long headLengthOrNotGiven() {
+    long headLengthOrUnset() {
         return headLength;
     }
 
@@ -206,7 +206,7 @@ public final class Response {
         return this;
     }
 
-    private static void refuseReserved(CharSequence name) {
+    private static void rejectReserved(CharSequence name) {
         boolean reserved = switch (name.length()) {
             case 4 -> HttpHeaderNames.DATE.contentEqualsIgnoreCase(name);
             case 10 -> HttpHeaderNames.CONNECTION.contentEqualsIgnoreCase(name);

@@ -20,7 +20,7 @@ final class ResponseHeadEncoder {
     private static final byte[] CHUNKED = ascii("Transfer-Encoding: chunked\r\n");
     private static final byte[] CLOSE = ascii("Connection: close\r\n");
     private static final byte[] KEEP_ALIVE = ascii("Connection: keep-alive\r\n");
-    private static final int KEPT_BYTES = 16 << 10;
+    private static final int MAX_RETAINED_BYTES = 16 << 10;
     private static final int MAX_LONG_DIGITS = 20;
     private static final int STATUS_LINES = 600;
     private static final byte[][] STATUS_LINE = statusLines();
@@ -29,7 +29,7 @@ final class ResponseHeadEncoder {
     private int length;
 
     void begin(int status) {
-        if (bytes.length > KEPT_BYTES) bytes = new byte[1024];
+        if (bytes.length > MAX_RETAINED_BYTES) bytes = new byte[1024];
         length = 0;
         raw(status < STATUS_LINES ? STATUS_LINE[status] : statusLine(status));
     }
@@ -81,9 +81,9 @@ final class ResponseHeadEncoder {
     }
 
     /** Writes the {@code Connection} header, unless the client's HTTP version implies it. */
-    void connection(boolean keepAlive, boolean oldClient) {
+    void connection(boolean keepAlive, boolean isHttp10) {
         if (!keepAlive) raw(CLOSE);
-        else if (oldClient) raw(KEEP_ALIVE);
+        else if (isHttp10) raw(KEEP_ALIVE);
     }
 
     void end() {

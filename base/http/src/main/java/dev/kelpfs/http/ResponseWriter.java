@@ -45,7 +45,7 @@ final class ResponseWriter {
         boolean bodyAllowed = allowsBody(response.status());
         switch (response.takeBody()) {
             case ResponseBody.Empty() -> {
-                long given = exchange.isHead() ? response.headLengthOrNotGiven() : Response.NOT_GIVEN;
+                long given = exchange.isHead() ? response.headLengthOrUnset() : Response.UNSET;
                 writeHead(exchange, response, keepAlive, bodyAllowed ? Math.max(0, given) : NO_LENGTH);
             }
             case ResponseBody.Stream(long length, BodyWriter _) ->
@@ -72,14 +72,14 @@ final class ResponseWriter {
     void beginStream(StreamedResponse stream) {
         HttpExchange exchange = stream.exchange();
         if (!connection.isCurrent(exchange)) {
-            stream.cut();
+            stream.cancel();
             return;
         }
-        exchange.streamIs(stream);
+        exchange.setStream(stream);
         Response response = stream.response();
         connection.serverContext().options().observer().responding(exchange.request(), response);
         boolean known = stream.body().length() >= 0;
-        boolean chunked = !known && !isOld(exchange);
+        boolean chunked = !known && !isHttp10(exchange);
         // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the body.
         boolean keepAlive = (known || chunked) && connection.mayKeepAlive(exchange, response);
         stream.sentHead(chunked, keepAlive);
@@ -121,7 +121,7 @@ final class ResponseWriter {
     }
 
     /** Rejects a request with an invalid head. The connection must be closed afterwards. */
-    void refuse(HttpException reason) {
+    void reject(HttpException reason) {
         byte[] text = (reason.reason() + "\n").getBytes(StandardCharsets.UTF_8);
         Response response = Response.error(reason.status(), "");
         ResponseHeadEncoder head = connection.headEncoder();
@@ -198,11 +198,11 @@ final class ResponseWriter {
         head.raw(connection.serverContext().date());
         if (length >= 0) head.contentLength(length);
         else if (length == CHUNKS) head.chunked();
-        head.connection(keepAlive, isOld(exchange));
+        head.connection(keepAlive, isHttp10(exchange));
         head.end();
     }
 
-    private static boolean isOld(HttpExchange exchange) {
+    private static boolean isHttp10(HttpExchange exchange) {
         return !HttpVersion.HTTP_1_1.equals(exchange.request().version());
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.http;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.kelpfs.core.ConnectionPlaces;
+import dev.kelpfs.core.ConnectionSlots;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
@@ -26,7 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ServerContext {
     private static final long MAX_CHECK_INTERVAL_MILLIS = 500;
     private static final long MIN_CHECK_INTERVAL_MILLIS = 10;
-    private static final int LOOKS_PER_TIMEOUT = 8;
+    private static final int CHECKS_PER_TIMEOUT = 8;
 
     private final HttpRuntime runtime;
     private final HttpServerOptions options;
@@ -35,9 +35,9 @@ final class ServerContext {
     private final Map<EventExecutor, EventLoopState> loops = new HashMap<>();
     private final List<ScheduledFuture<?>> checks = new ArrayList<>();
 
-    private final ConnectionPlaces places;
+    private final ConnectionSlots slots;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition connectionGone = lock.newCondition();
+    private final Condition connectionClosed = lock.newCondition();
     @GuardedBy("lock")
     private int connections;
 
@@ -50,7 +50,7 @@ final class ServerContext {
         this.runtime = runtime;
         this.options = options;
         this.routes = routes;
-        this.places = new ConnectionPlaces(options.limits().maxConnections());
+        this.slots = new ConnectionSlots(options.limits().maxConnections());
         Instant now = runtime.clock().instant();
         dateSecond = now.getEpochSecond();
         date = dateLine(now);
@@ -58,14 +58,14 @@ final class ServerContext {
 
     /** Starts the periodic timeout check. */
     void start() {
-        long every = checkIntervalMillis(options.timeouts());
+        long intervalMillis = checkIntervalMillis(options.timeouts());
         boolean first = true;
         for (EventExecutor loop : runtime.loops()) {
             EventLoopState state = new EventLoopState(this::removeConnection);
             loops.put(loop, state);
             boolean writesDate = first;
             Runnable check = () -> checkTimeouts(state, writesDate);
-            checks.add(loop.scheduleWithFixedDelay(check, every, every, TimeUnit.MILLISECONDS));
+            checks.add(loop.scheduleWithFixedDelay(check, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS));
             first = false;
         }
     }
@@ -109,8 +109,8 @@ final class ServerContext {
      */
     boolean addConnection(Channel channel) {
         InetAddress from = channel.remoteAddress() instanceof InetSocketAddress peer ? peer.getAddress() : InetAddress.getLoopbackAddress();
-        if (!places.take(from)) return false;
-        channel.closeFuture().addListener(closed -> places.give(from));
+        if (!slots.tryAcquire(from)) return false;
+        channel.closeFuture().addListener(closed -> slots.release(from));
         lock.lock();
         try {
             connections++;
@@ -124,28 +124,28 @@ final class ServerContext {
         lock.lock();
         try {
             connections--;
-            connectionGone.signalAll();
+            connectionClosed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
     /** Lets connections finish their current exchange, and closes any that remain after the timeout. */
-    void drain(Duration atMost) {
+    void drain(Duration timeout) {
         draining = true;
         loops.forEach((loop, state) -> loop.execute(() -> state.connections().forEach(Connection::drain)));
-        if (!awaitNoConnections(atMost)) {
+        if (!awaitNoConnections(timeout)) {
             loops.forEach((loop, state) -> loop.execute(() -> state.connections().forEach(Connection::closeNow)));
             awaitNoConnections(Duration.ofSeconds(1));
         }
         checks.forEach(check -> check.cancel(false));
     }
 
-    private boolean awaitNoConnections(Duration atMost) {
-        long left = atMost.toNanos();
+    private boolean awaitNoConnections(Duration timeout) {
+        long left = timeout.toNanos();
         lock.lock();
         try {
-            while (connections > 0 && left > 0) left = connectionGone.awaitNanos(left);
+            while (connections > 0 && left > 0) left = connectionClosed.awaitNanos(left);
             return connections == 0;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -176,6 +176,6 @@ final class ServerContext {
         for (Duration time : List.of(timeouts.idle(), timeouts.head(), timeouts.body(), timeouts.linger())) {
             shortest = Math.min(shortest, time.toMillis());
         }
-        return Math.clamp(shortest / LOOKS_PER_TIMEOUT, MIN_CHECK_INTERVAL_MILLIS, MAX_CHECK_INTERVAL_MILLIS);
+        return Math.clamp(shortest / CHECKS_PER_TIMEOUT, MIN_CHECK_INTERVAL_MILLIS, MAX_CHECK_INTERVAL_MILLIS);
     }
 }

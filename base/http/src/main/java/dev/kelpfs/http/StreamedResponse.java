@@ -27,14 +27,14 @@ final class StreamedResponse implements BodySink, Runnable {
     private final BufferBudget budget;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition moved = lock.newCondition();
+    private final Condition windowChanged = lock.newCondition();
     @GuardedBy("lock")
     private long inFlightBytes;
     @GuardedBy("lock")
-    private boolean gone;
+    private boolean disconnected;
 
     // Confined to the writer's thread.
-    private boolean begun;
+    private boolean started;
     private long writtenBytes;
 
     // Confined to the event loop.
@@ -86,7 +86,7 @@ final class StreamedResponse implements BodySink, Runnable {
     }
 
     @Override
-    public boolean takesFiles() {
+    public boolean acceptsFiles() {
         return body.length() >= 0 && connection.sendsFiles();
     }
 
@@ -136,15 +136,15 @@ final class StreamedResponse implements BodySink, Runnable {
         lock.lock();
         try {
             inFlightBytes -= bytes;
-            if (!success) gone = true;
-            moved.signal();
+            if (!success) disconnected = true;
+            windowChanged.signal();
         } finally {
             lock.unlock();
         }
     }
 
     /** Aborts the stream because the exchange has ended. */
-    void cut() {
+    void cancel() {
         acknowledge(0, false);
     }
 
@@ -154,8 +154,8 @@ final class StreamedResponse implements BodySink, Runnable {
     }
 
     private void begin() throws IOException {
-        if (begun) return;
-        begun = true;
+        if (started) return;
+        started = true;
         onLoop(() -> connection.writer().beginStream(this));
     }
 
@@ -187,8 +187,8 @@ final class StreamedResponse implements BodySink, Runnable {
     private void awaitWritable(int bytes) throws IOException, InterruptedException {
         lock.lockInterruptibly();
         try {
-            while (!gone && inFlightBytes > 0 && inFlightBytes + bytes > window()) moved.await();
-            if (gone) throw new ClientGoneException();
+            while (!disconnected && inFlightBytes > 0 && inFlightBytes + bytes > window()) windowChanged.await();
+            if (disconnected) throw new ClientGoneException();
             inFlightBytes += bytes;
             budget.acquired(bytes);
         } finally {
@@ -201,7 +201,7 @@ final class StreamedResponse implements BodySink, Runnable {
     }
 
     private void abort(Throwable failure) {
-        if (!begun) {
+        if (!started) {
             // Nothing has been sent yet, so the client can still receive an error response.
             exchange.deliver(exchange.errorResponse(failure));
             return;

@@ -65,6 +65,6 @@ public final class TlsLayer {
         ChannelPipeline pipeline = channel.pipeline();
         SslHandler tls = pipeline.get(SslHandler.class);
         if (tls == null) channel.shutdownOutput();
-        else tls.closeOutbound().addListener(told -> channel.shutdownOutput());
+        else tls.closeOutbound().addListener(closed -> channel.shutdownOutput());
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Verifies that memory stays bounded when one side is fast and the other is slow. */
 class BackPressureTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
     private static final int WINDOW = 64 << 10;
     /** Bytes that the socket buffers on both sides may hold in addition to the windows. */
     private static final long SYSTEM_BUFFERS = 16 << 20;
@@ -47,12 +47,12 @@ class BackPressureTest {
             try (RawClient client = RawClient.connect(server.port(), 64 << 10)) {
                 client.send(ExchangeTest.get("/"));
                 assertThat(client.head().status()).isEqualTo(200);
-                long stopped = awaitStandstill(accepted);
+                long stopped = awaitStall(accepted);
                 assertThat(stopped).isLessThan(SYSTEM_BUFFERS);
                 // The writer advances only as far as the reader does.
                 client.readFully(8 << 20);
                 Await.until("the writer resumes", LIMIT, () -> accepted.get() >= 8 << 20);
-                assertThat(awaitStandstill(accepted)).isLessThan((8 << 20) + SYSTEM_BUFFERS);
+                assertThat(awaitStall(accepted)).isLessThan((8 << 20) + SYSTEM_BUFFERS);
                 client.reset();
             }
             assertThat(ended.await(60, TimeUnit.SECONDS)).as("the writer detects the disconnect").isTrue();
@@ -61,19 +61,19 @@ class BackPressureTest {
     }
 
     @Test
-    void pipeliningClientThatReadsNothingIsNotServedOn() throws Exception {
-        AtomicLong answered = new AtomicLong();
+    void stallsPipeliningClientThatDoesNotRead() throws Exception {
+        AtomicLong responded = new AtomicLong();
         byte[] body = new byte[8000];
         try (TestServer server = start(Routes.builder().fallback(x -> {
-                    answered.addAndGet(body.length);
+                    responded.addAndGet(body.length);
                     x.respond(Response.of(200).body(body));
                 }));
                 RawClient client = RawClient.connect(server.port(), 64 << 10)) {
             int requests = 20_000;
             Thread sender = Thread.ofVirtual().start(() -> sendQuietly(client, ExchangeTest.get("/").repeat(requests)));
-            long stopped = awaitStandstill(answered);
+            long stopped = awaitStall(responded);
             assertThat(stopped).isPositive().isLessThan(SYSTEM_BUFFERS);
-            for (int i = 0; i < requests; i++) assertThat(client.respond().body()).hasSize(body.length);
+            for (int i = 0; i < requests; i++) assertThat(client.readResponse().body()).hasSize(body.length);
             sender.join();
         }
     }
@@ -98,16 +98,16 @@ class BackPressureTest {
                 }
             });
             assertThat(requests.poll(60, TimeUnit.SECONDS)).isNotNull();
-            assertThat(awaitStandstill(sent)).isLessThan(SYSTEM_BUFFERS);
+            assertThat(awaitStall(sent)).isLessThan(SYSTEM_BUFFERS);
             go.countDown();
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.text()).isEqualTo(Long.toString(BODY));
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.text()).isEqualTo(Long.toString(BODY));
             sender.join();
         }
     }
 
     @Test
-    void brokenUploadIsAFailureForItsReader() throws Exception {
+    void abortedUploadFailsReader() throws Exception {
         BlockingQueue<String> ends = new LinkedBlockingQueue<>();
         byte[] content = new Seed(8).bytes(1 << 20);
         try (TestServer server = start(Routes.builder().fallback(EventLoopHandler.blocking(r -> {
@@ -124,7 +124,7 @@ class BackPressureTest {
                 client.send("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 3000000\r\n\r\n");
                 client.send(content);
                 client.finishSending();
-                assertThat(client.respond().status()).isEqualTo(400);
+                assertThat(client.readResponse().status()).isEqualTo(400);
             }
             assertThat(ends.poll(60, TimeUnit.SECONDS)).isEqualTo("broken");
             try (RawClient client = server.connect()) {
@@ -137,19 +137,19 @@ class BackPressureTest {
                 client.send("POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n");
                 client.send(Arrays.copyOf(content, 5));
                 client.send("\r\nnonsense\r\n");
-                assertThat(client.respond().status()).isEqualTo(400);
+                assertThat(client.readResponse().status()).isEqualTo(400);
             }
             assertThat(ends.poll(60, TimeUnit.SECONDS)).isEqualTo("broken");
         }
     }
 
     @Test
-    void waitingUploadsCostNoMoreThanTheirWindows() throws Exception {
+    void stalledUploadsStayWithinWindow() throws Exception {
         int clients = 20;
-        CountDownLatch begun = new CountDownLatch(clients);
+        CountDownLatch started = new CountDownLatch(clients);
         CountDownLatch go = new CountDownLatch(1);
         try (TestServer server = start(Routes.builder().fallback(EventLoopHandler.blocking(r -> {
-                    begun.countDown();
+                    started.countDown();
                     go.await();
                     return Response.of(200);
                 })))) {
@@ -173,8 +173,8 @@ class BackPressureTest {
                     }
                 });
             }
-            assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
-            awaitStandstill(sent);
+            assertThat(started.await(60, TimeUnit.SECONDS)).isTrue();
+            awaitStall(sent);
             // Pooled memory is allocated in 1 MiB chunks per event loop, and a window may be exceeded by one receive
             // buffer.
             assertThat(server.usedDirectBytes()).isLessThan(clients * 2L * (WINDOW + (64 << 10)) + (4 << 20));
@@ -242,7 +242,7 @@ class BackPressureTest {
     }
 
     /** Waits until a counter has not changed for a while. */
-    private static long awaitStandstill(AtomicLong counter) throws InterruptedException {
+    private static long awaitStall(AtomicLong counter) throws InterruptedException {
         long[] last = {-1};
         int[] equal = {0};
         Await.until("the counter stops changing", LIMIT, () -> {

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class BodyQueueTest {
-    private final AtomicInteger room = new AtomicInteger();
-    private final BodyQueue queue = new BodyQueue(100, () -> { }, room::incrementAndGet);
+    private final AtomicInteger resumes = new AtomicInteger();
+    private final BodyQueue queue = new BodyQueue(100, () -> { }, resumes::incrementAndGet);
 
     private boolean offer(int bytes) {
         return queue.offer(Unpooled.wrappedBuffer(new byte[bytes]));
@@ -24,16 +24,16 @@ class BodyQueueTest {
      * some bytes, but less than half, the queue never called the resume callback and both sides deadlocked.
      */
     @Test
-    void whoWasToldToStopIsToldToGoOnWhateverComesBetween() throws Exception {
+    void resumesPausedSenderDespiteLatePieces() throws Exception {
         assertThat(offer(100)).isFalse();
         read(40);
         assertThat(offer(10)).as("still paused").isFalse();
         read(10);
-        assertThat(room).hasValue(0);
+        assertThat(resumes).hasValue(0);
         read(10);
-        assertThat(room).hasValue(1);
+        assertThat(resumes).hasValue(1);
         assertThat(offer(10)).isTrue();
         read(60);
-        assertThat(room).as("the sender was not paused").hasValue(1);
+        assertThat(resumes).as("the sender was not paused").hasValue(1);
     }
 }

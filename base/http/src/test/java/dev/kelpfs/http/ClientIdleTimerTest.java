@@ -19,7 +19,7 @@ class ClientIdleTimerTest {
     private final ClientIdleTimer idleTimer = new ClientIdleTimer(TIMEOUTS, 0);
 
     @Test
-    void idleIsCountedFromTheLastByte() {
+    void measuresIdleTimeFromLastByte() {
         assertThat(check(0, Waiting.REQUEST, 1, 10)).isEqualTo(Verdict.WAIT);
         assertThat(check(29, Waiting.REQUEST, 1, 10)).isEqualTo(Verdict.WAIT);
         assertThat(check(30, Waiting.REQUEST, 2, 20)).isEqualTo(Verdict.WAIT);
@@ -28,7 +28,7 @@ class ClientIdleTimerTest {
     }
 
     @Test
-    void aDrippingHeadIsNotSaved() {
+    void tricklingHeadTimesOut() {
         for (int second = 0; second <= 20; second++) {
             assertThat(check(second, Waiting.REST_OF_HEAD, 1, second)).isEqualTo(Verdict.WAIT);
         }
@@ -36,14 +36,14 @@ class ClientIdleTimerTest {
     }
 
     @Test
-    void everyHeadHasItsOwnTime() {
+    void headTimeoutIsPerRequest() {
         for (int request = 0; request < 10; request++) {
             assertThat(check(request * 15, Waiting.REST_OF_HEAD, request, request)).isEqualTo(Verdict.WAIT);
         }
     }
 
     @Test
-    void silentBody() {
+    void stalledBodyTimesOut() {
         assertThat(check(0, Waiting.BODY, 1, 0)).isEqualTo(Verdict.WAIT);
         assertThat(check(9, Waiting.BODY, 1, 5000)).isEqualTo(Verdict.WAIT);
         assertThat(check(19, Waiting.BODY, 1, 5000)).isEqualTo(Verdict.WAIT);
@@ -51,7 +51,7 @@ class ClientIdleTimerTest {
     }
 
     @Test
-    void bodyBelowTheLowestSpeed() {
+    void bodyBelowMinimumRateTimesOut() {
         int bytes = 0;
         for (int second = 0; second <= 10; second++) {
             bytes += 50;
@@ -61,7 +61,7 @@ class ClientIdleTimerTest {
     }
 
     @Test
-    void timeInWhichTheHandlerIsBehindDoesNotCount() {
+    void excludesTimeSpentWaitingForHandler() {
         assertThat(check(0, Waiting.BODY, 1, 0)).isEqualTo(Verdict.WAIT);
         assertThat(check(5, Waiting.BODY, 1, 600)).isEqualTo(Verdict.WAIT);
         assertThat(check(1000, Waiting.HANDLER, 1, 600)).isEqualTo(Verdict.WAIT);
@@ -70,13 +70,13 @@ class ClientIdleTimerTest {
     }
 
     @Test
-    void handlersMayTakeTheirTime() {
+    void handlersHaveNoTimeout() {
         assertThat(check(0, Waiting.HANDLER, 1, 10)).isEqualTo(Verdict.WAIT);
         assertThat(check(100_000, Waiting.HANDLER, 1, 10)).isEqualTo(Verdict.WAIT);
     }
 
     @Test
-    void clientsMustTakeTheirAnswers() {
+    void closesClientThatDoesNotRead() {
         assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 77), 0)).isEqualTo(Verdict.WAIT);
         assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(30))).isEqualTo(Verdict.WAIT);
         assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(60))).isEqualTo(Verdict.WAIT);
@@ -84,7 +84,7 @@ class ClientIdleTimerTest {
     }
 
     @Test
-    void goodbyesAreShort() {
+    void limitsLingerTime() {
         assertThat(check(0, Waiting.LINGER, 1, 10)).isEqualTo(Verdict.WAIT);
         assertThat(check(2, Waiting.LINGER, 1, 20)).isEqualTo(Verdict.WAIT);
         assertThat(check(3, Waiting.LINGER, 1, 30)).isEqualTo(Verdict.CLOSE);

@@ -73,7 +73,7 @@ class ExchangeTest {
                     x.respond(Response.text(200, "once"));
                     try {
                         x.respond(Response.text(200, "twice"));
-                    } catch (IllegalStateException refused) {
+                    } catch (IllegalStateException rejected) {
                         SEEN.add("rejected");
                     }
                 })
@@ -101,53 +101,53 @@ class ExchangeTest {
     }
 
     @AfterEach
-    void forget() {
+    void clearSeen() {
         SEEN.clear();
     }
 
     @Test
-    void smallAnswerHasItsHeaders() throws Exception {
-        RawClient.RawResponse answer = server.ask(get("/hello"));
-        assertThat(answer.text()).isEqualTo("hello");
-        assertThat(answer.headers()).contains("Content-Type: text/plain; charset=utf-8", "Content-Length: 5", "Server: test");
-        assertThat(HttpDates.parse(answer.header("Date"))).isPresent();
-        assertThat(answer.header("Connection")).isEmpty();
+    void smallResponseHasStandardHeaders() throws Exception {
+        RawClient.RawResponse response = server.send(get("/hello"));
+        assertThat(response.text()).isEqualTo("hello");
+        assertThat(response.headers()).contains("Content-Type: text/plain; charset=utf-8", "Content-Length: 5", "Server: test");
+        assertThat(HttpDates.parse(response.header("Date"))).isPresent();
+        assertThat(response.header("Connection")).isEmpty();
         // A response that an earlier test aborted may be reported as completed only now.
         assertThat(SEEN).filteredOn(line -> line.contains("/hello")).containsExactly("GET /hello 200");
     }
 
     @Test
     void bodyIsCollected() throws Exception {
-        assertThat(server.ask(post("/echo", "abc")).text()).isEqualTo("abc");
-        assertThat(server.ask(post("/echo", "a".repeat(99_000))).text()).isEqualTo("a".repeat(99_000));
-        assertThat(server.ask(post("/echo", "")).text()).isEmpty();
-        assertThat(server.ask(get("/echo")).text()).isEmpty();
-        assertThat(server.ask(chunked("/echo", "3\r\nabc\r\n2;x=y\r\nde\r\n0\r\nTrailer: t\r\n\r\n")).text()).isEqualTo("abcde");
+        assertThat(server.send(post("/echo", "abc")).text()).isEqualTo("abc");
+        assertThat(server.send(post("/echo", "a".repeat(99_000))).text()).isEqualTo("a".repeat(99_000));
+        assertThat(server.send(post("/echo", "")).text()).isEmpty();
+        assertThat(server.send(get("/echo")).text()).isEmpty();
+        assertThat(server.send(chunked("/echo", "3\r\nabc\r\n2;x=y\r\nde\r\n0\r\nTrailer: t\r\n\r\n")).text()).isEqualTo("abcde");
     }
 
     @Test
-    void collectedBodyLivesOnInAPool() throws Exception {
-        assertThat(server.ask(post("/late", "later")).text()).isEqualTo("later");
+    void collectedBodySurvivesOffload() throws Exception {
+        assertThat(server.send(post("/late", "later")).text()).isEqualTo("later");
     }
 
     @Test
-    void workThatIsPutOffGoesOnOnTheSameLoopAndItsFailureIsAnswered() throws Exception {
+    void deferredWorkStaysOnLoopAndReportsFailure() throws Exception {
         String body = "z".repeat(100);
-        assertThat(server.ask(post("/later", body)).text()).isEqualTo(body);
-        assertThat(server.ask(get("/later-bug")).status()).isEqualTo(418);
+        assertThat(server.send(post("/later", body)).text()).isEqualTo(body);
+        assertThat(server.send(get("/later-bug")).status()).isEqualTo(418);
     }
 
     @Test
-    void announcedTooMuchIsRefusedAtOnce() throws Exception {
-        RawClient.RawResponse answer = server.ask("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100001\r\n\r\n");
-        assertThat(answer.status()).isEqualTo(413);
-        assertThat(answer.text()).startsWith("{\"error\":\"request body of 100001 bytes");
+    void rejectsOversizedContentLengthImmediately() throws Exception {
+        RawClient.RawResponse response = server.send("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100001\r\n\r\n");
+        assertThat(response.status()).isEqualTo(413);
+        assertThat(response.text()).startsWith("{\"error\":\"request body of 100001 bytes");
     }
 
     @Test
     void blockingHandlersReadTheBodyOnVirtualThreads() throws Exception {
-        assertThat(server.ask(post("/thread", "abc")).text()).isEqualTo("true abc");
-        assertThat(server.ask(get("/thread")).text()).isEqualTo("true ");
+        assertThat(server.send(post("/thread", "abc")).text()).isEqualTo("true abc");
+        assertThat(server.send(get("/thread")).text()).isEqualTo("true ");
     }
 
     @Test
@@ -168,89 +168,89 @@ class ExchangeTest {
     void statusesWithoutBodyHaveNoLength() throws Exception {
         try (RawClient client = server.connect()) {
             client.send(get("/empty") + get("/no-stream") + get("/same") + get("/hello"));
-            assertThat(client.respond().header("Content-Length")).isEmpty();
-            assertThat(client.respond().status()).isEqualTo(204);
-            RawClient.RawResponse same = client.respond();
+            assertThat(client.readResponse().header("Content-Length")).isEmpty();
+            assertThat(client.readResponse().status()).isEqualTo(204);
+            RawClient.RawResponse same = client.readResponse();
             assertThat(same.status()).isEqualTo(304);
             assertThat(same.header("Content-Length")).isEmpty();
             assertThat(same.header("ETag")).isEqualTo("\"1\"");
-            assertThat(client.respond().text()).isEqualTo("hello");
+            assertThat(client.readResponse().text()).isEqualTo("hello");
         }
     }
 
     @Test
     void streamsOfUnknownLengthAreChunked() throws Exception {
-        RawClient.RawResponse answer = server.ask(get("/chunks"));
-        assertThat(answer.header("Transfer-Encoding")).isEqualTo("chunked");
-        assertThat(answer.text()).isEqualTo("one two");
-        assertThat(server.ask(get("/nothing")).text()).isEmpty();
+        RawClient.RawResponse response = server.send(get("/chunks"));
+        assertThat(response.header("Transfer-Encoding")).isEqualTo("chunked");
+        assertThat(response.text()).isEqualTo("one two");
+        assertThat(server.send(get("/nothing")).text()).isEmpty();
     }
 
     @Test
-    void streamsOfKnownLengthAreNot() throws Exception {
-        RawClient.RawResponse answer = server.ask(get("/known"));
-        assertThat(answer.header("Content-Length")).isEqualTo("6");
-        assertThat(answer.text()).isEqualTo("sixsix");
+    void streamsOfKnownLengthAreNotChunked() throws Exception {
+        RawClient.RawResponse response = server.send(get("/known"));
+        assertThat(response.header("Content-Length")).isEqualTo("6");
+        assertThat(response.text()).isEqualTo("sixsix");
     }
 
     @Test
-    void oldClientsGetNoChunks() throws Exception {
+    void http10ResponsesAreNotChunked() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("GET /chunks HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.header("Transfer-Encoding")).isEmpty();
-            assertThat(answer.header("Connection")).isEqualTo("close");
-            assertThat(answer.text()).isEqualTo("one two");
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.header("Transfer-Encoding")).isEmpty();
+            assertThat(response.header("Connection")).isEqualTo("close");
+            assertThat(response.text()).isEqualTo("one two");
         }
     }
 
     @Test
-    void oldClientsAreKeptIfTheyAskForIt() throws Exception {
+    void http10KeepAliveIsOptIn() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("GET /hello HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-            assertThat(client.respond().header("Connection")).isEqualTo("keep-alive");
+            assertThat(client.readResponse().header("Connection")).isEqualTo("keep-alive");
             client.send("GET /hello HTTP/1.0\r\n\r\n");
-            assertThat(client.respond().header("Connection")).isEqualTo("close");
+            assertThat(client.readResponse().header("Connection")).isEqualTo("close");
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @Test
-    void wrongLengthsCutTheConnection() throws Exception {
+    void lengthMismatchClosesConnection() throws Exception {
         for (String path : List.of("/short", "/late-failure")) {
             try (RawClient client = server.connect()) {
                 client.send(get(path));
-                assertThatThrownBy(client::respond).as(path).isInstanceOf(IOException.class);
+                assertThatThrownBy(client::readResponse).as(path).isInstanceOf(IOException.class);
             }
         }
-        assertThat(server.ask(get("/long")).status()).isEqualTo(500);
+        assertThat(server.send(get("/long")).status()).isEqualTo(500);
     }
 
     @Test
-    void failuresBeforeTheFirstByteAreAnswered() throws Exception {
-        assertThat(server.ask(get("/early-failure")).status()).isEqualTo(500);
-        RawClient.RawResponse teapot = server.ask(get("/teapot"));
+    void failureBeforeFirstByteReturnsError() throws Exception {
+        assertThat(server.send(get("/early-failure")).status()).isEqualTo(500);
+        RawClient.RawResponse teapot = server.send(get("/teapot"));
         assertThat(teapot.status()).isEqualTo(418);
         assertThat(teapot.text()).isEqualTo("{\"error\":\"short and stout\"}");
         assertThat(teapot.header("Server")).isEqualTo("test");
-        RawClient.RawResponse bug = server.ask(get("/bug"));
+        RawClient.RawResponse bug = server.send(get("/bug"));
         assertThat(bug.status()).isEqualTo(500);
         assertThat(bug.text()).doesNotContain("secret");
     }
 
     @Test
-    void refusedPoolIsOverload() throws Exception {
-        RawClient.RawResponse answer = server.ask(get("/busy"));
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.header("Retry-After")).isEqualTo("1");
+    void rejectedExecutionReturns503() throws Exception {
+        RawClient.RawResponse response = server.send(get("/busy"));
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.header("Retry-After")).isEqualTo("1");
     }
 
     @Test
-    void secondAnswerIsRefused() throws Exception {
+    void rejectsSecondResponse() throws Exception {
         try (RawClient client = server.connect()) {
             client.send(get("/twice") + get("/hello"));
-            assertThat(client.respond().text()).isEqualTo("once");
-            assertThat(client.respond().text()).isEqualTo("hello");
+            assertThat(client.readResponse().text()).isEqualTo("once");
+            assertThat(client.readResponse().text()).isEqualTo("hello");
         }
         assertThat(SEEN).contains("rejected");
     }
@@ -259,40 +259,40 @@ class ExchangeTest {
     void unreadBodiesAreDrainedOrTheConnectionIsClosed() throws Exception {
         try (RawClient client = server.connect()) {
             client.send(post("/unread", "a".repeat(50_000)) + chunked("/unread", "3\r\nabc\r\n0\r\n\r\n") + get("/hello"));
-            assertThat(client.respond().text()).isEqualTo("did not look");
-            assertThat(client.respond().text()).isEqualTo("did not look");
-            assertThat(client.respond().text()).isEqualTo("hello");
+            assertThat(client.readResponse().text()).isEqualTo("did not look");
+            assertThat(client.readResponse().text()).isEqualTo("did not look");
+            assertThat(client.readResponse().text()).isEqualTo("hello");
         }
         try (RawClient client = server.connect()) {
             client.send("POST /unread HTTP/1.1\r\nHost: x\r\nContent-Length: 100000000\r\n\r\n" + "a".repeat(1000));
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.header("Connection")).isEqualTo("close");
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.header("Connection")).isEqualTo("close");
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @Test
-    void clientsThatWaitAreToldToGoOn() throws Exception {
+    void handlesExpectContinue() throws Exception {
         String head = " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: 3\r\n\r\n";
         for (String path : List.of("/echo", "/thread")) {
             try (RawClient client = server.connect()) {
                 client.send("POST " + path + head);
                 assertThat(client.head().status()).isEqualTo(100);
                 client.send("abc");
-                assertThat(client.respond().text()).endsWith("abc");
+                assertThat(client.readResponse().text()).endsWith("abc");
             }
         }
         try (RawClient client = server.connect()) {
             client.send("POST /unread" + head);
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.status()).isEqualTo(200);
-            assertThat(answer.header("Connection")).isEqualTo("close");
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.status()).isEqualTo(200);
+            assertThat(response.header("Connection")).isEqualTo("close");
         }
         try (RawClient client = server.connect()) {
             for (int request = 0; request < 2; request++) {
                 client.send("POST /unread" + head.replace("Length: 3", "Length: 0"));
                 assertThat(client.head().status()).as("for an empty body").isEqualTo(100);
-                assertThat(client.respond().status()).isEqualTo(200);
+                assertThat(client.readResponse().status()).isEqualTo(200);
             }
         }
     }
@@ -301,17 +301,17 @@ class ExchangeTest {
     void unknownExpectationsAreIgnored() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("POST /echo HTTP/1.1\r\nHost: x\r\nExpect: more\r\nContent-Length: 3\r\n\r\nabc");
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.status()).isEqualTo(200);
-            assertThat(answer.text()).endsWith("abc");
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.status()).isEqualTo(200);
+            assertThat(response.text()).endsWith("abc");
         }
     }
 
     @Test
     void headersCannotBeInjected() throws Exception {
-        RawClient.RawResponse answer = server.ask(get("/inject"));
-        assertThat(answer.headers()).contains("A: b  Injected: yes ", "B: ä?");
-        assertThat(answer.header("Injected")).isEmpty();
+        RawClient.RawResponse response = server.send(get("/inject"));
+        assertThat(response.headers()).contains("A: b  Injected: yes ", "B: ä?");
+        assertThat(response.header("Injected")).isEmpty();
         assertThatThrownBy(() -> Response.of(200).header("A\r\nB", "c")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Response.of(200).header("", "c")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Response.of(200).header("content-length", "5")).hasMessageContaining("reserved for the server");
@@ -320,32 +320,32 @@ class ExchangeTest {
     @Test
     void headersMayBeLong() throws Exception {
         for (int i = 0; i < 2; i++) {
-            RawClient.RawResponse answer = server.ask(get("/big-header"));
-            assertThat(answer.header("Big")).hasSize(70_000);
-            assertThat(answer.text()).isEqualTo("after");
+            RawClient.RawResponse response = server.send(get("/big-header"));
+            assertThat(response.header("Big")).hasSize(70_000);
+            assertThat(response.text()).isEqualTo("after");
         }
     }
 
     @Test
-    void targetsAreTakenApart() throws Exception {
-        assertThat(server.ask(get("/target?a=%20b?c")).text()).isEqualTo("/target a=%20b?c");
-        assertThat(server.ask(get("http://host:1/target?a")).text()).isEqualTo("/target a");
-        assertThat(server.ask(get("/a%2Fb%C3%A4+c?q=1+2")).text()).isEqualTo("/a/b\u00c3\u00a4+c 1 2");
-        assertThat(server.ask(get("http://host?q=x")).text()).isEqualTo("/ x");
-        assertThat(server.ask("OPTIONS * HTTP/1.1\r\nHost: x\r\n\r\n").text()).isEqualTo("* -");
+    void parsesRequestTargets() throws Exception {
+        assertThat(server.send(get("/target?a=%20b?c")).text()).isEqualTo("/target a=%20b?c");
+        assertThat(server.send(get("http://host:1/target?a")).text()).isEqualTo("/target a");
+        assertThat(server.send(get("/a%2Fb%C3%A4+c?q=1+2")).text()).isEqualTo("/a/b\u00c3\u00a4+c 1 2");
+        assertThat(server.send(get("http://host?q=x")).text()).isEqualTo("/ x");
+        assertThat(server.send("OPTIONS * HTTP/1.1\r\nHost: x\r\n\r\n").text()).isEqualTo("* -");
     }
 
     @Test
-    void lineEndsBetweenRequestsAreTolerated() throws Exception {
+    void toleratesBlankLinesBetweenRequests() throws Exception {
         try (RawClient client = server.connect()) {
             client.send(get("/hello") + "\r\n\r\n" + get("/hello"));
-            assertThat(client.respond().text()).isEqualTo("hello");
-            assertThat(client.respond().text()).isEqualTo("hello");
+            assertThat(client.readResponse().text()).isEqualTo("hello");
+            assertThat(client.readResponse().text()).isEqualTo("hello");
         }
     }
 
     @Test
-    void repliesCanBePreparedAndThrownAway() {
+    void unsentResponseCanBeReleased() {
         ByteBuf bytes = Unpooled.buffer(8);
         Response response = Response.of(200).header("a", "1").header("A", "2").addHeader("a", "3").body(bytes);
         assertThat(response.header("a")).contains("2");

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests sending file regions. The kernel cannot send these fakes, so the server falls back to copying. */
 class FileBytesTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
     private static final byte[] CONTENT = Seed.announced("file bytes").bytes(3_000_000);
     private static final int PART = 700_000;
 
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger created = new AtomicInteger();
     private final AtomicInteger released = new AtomicInteger();
 
     private final class Part implements FileBytes {
@@ -28,7 +28,7 @@ class FileBytesTest {
         Part(int start, int count) {
             this.start = start;
             this.count = count;
-            made.incrementAndGet();
+            created.incrementAndGet();
         }
 
         @Override
@@ -58,9 +58,9 @@ class FileBytesTest {
     private Routes.Builder routes() {
         return Routes.builder()
                 .get("/chunked", EventLoopHandler.blocking(r -> Response.of(200).stream(sink ->
-                        sink.write(ByteBuffer.wrap(sink.takesFiles() ? "yes".getBytes() : "no".getBytes())))))
+                        sink.write(ByteBuffer.wrap(sink.acceptsFiles() ? "yes".getBytes() : "no".getBytes())))))
                 .fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(CONTENT.length, sink -> {
-                    assertThat(sink.takesFiles()).isTrue();
+                    assertThat(sink.acceptsFiles()).isTrue();
                     for (int at = 0; at < CONTENT.length; at += PART) {
                         sink.write(new Part(at, Math.min(PART, CONTENT.length - at)));
                     }
@@ -68,21 +68,21 @@ class FileBytesTest {
     }
 
     @Test
-    void comeWholeAndAreReleased() throws Exception {
+    void sendsAndReleasesAllParts() throws Exception {
         assumeTrue(Epoll.isAvailable(), "sendfile needs Netty's epoll");
         try (TestServer server = TestServer.start(routes()); RawClient client = server.connect()) {
             for (int i = 0; i < 3; i++) {
                 client.send(ExchangeTest.get("/"));
-                assertThat(Arrays.equals(client.respond().body(), CONTENT)).isTrue();
+                assertThat(Arrays.equals(client.readResponse().body(), CONTENT)).isTrue();
             }
             client.send(ExchangeTest.get("/chunked"));
-            assertThat(client.respond().text()).as("not for chunked responses").isEqualTo("no");
+            assertThat(client.readResponse().text()).as("not for chunked responses").isEqualTo("no");
         }
-        Await.until("all parts are released", LIMIT, () -> made.get() == 15 && released.get() == 15);
+        Await.until("all parts are released", LIMIT, () -> created.get() == 15 && released.get() == 15);
     }
 
     @Test
-    void areReleasedWhenTheClientLeaves() throws Exception {
+    void releasesPartsOnDisconnect() throws Exception {
         assumeTrue(Epoll.isAvailable(), "sendfile needs Netty's epoll");
         try (TestServer server = TestServer.start(routes())) {
             try (RawClient client = RawClient.connect(server.port(), 16 << 10)) {
@@ -90,16 +90,16 @@ class FileBytesTest {
                 assertThat(client.head().status()).isEqualTo(200);
                 client.reset();
             }
-            Await.until("all parts are released", LIMIT, () -> made.get() > 0 && released.get() == made.get());
+            Await.until("all parts are released", LIMIT, () -> created.get() > 0 && released.get() == created.get());
         }
     }
 
     @Test
-    void socketsOfThePortableKindTakeNone() throws Exception {
+    void nioSocketsDoNotAcceptFiles() throws Exception {
         Routes.Builder routes = Routes.builder().fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(1, sink ->
-                sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.takesFiles() ? 'y' : 'n')})))));
+                sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.acceptsFiles() ? 'y' : 'n')})))));
         try (TestServer server = TestServer.onNio(routes)) {
-            assertThat(server.ask(ExchangeTest.get("/")).text()).isEqualTo("n");
+            assertThat(server.send(ExchangeTest.get("/")).text()).isEqualTo("n");
         }
     }
 }

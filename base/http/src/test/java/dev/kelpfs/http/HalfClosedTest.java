@@ -23,7 +23,7 @@ class HalfClosedTest {
 
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
-    void getTheirAnswerHoweverLongItTakes(boolean nio) throws Exception {
+    void receivesDelayedResponse(boolean nio) throws Exception {
         CompletableFuture<Exchange> slow = new CompletableFuture<>();
         try (TestServer server = start(nio, Routes.builder().fallback(slow::complete)); RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/"));
@@ -32,57 +32,57 @@ class HalfClosedTest {
             // A response on a second connection proves that the event loops have seen EOF on the first.
             try (RawClient other = server.connect()) {
                 other.send("GET / HTTP/1.1\r\n\r\n");
-                assertThat(other.respond().status()).isEqualTo(400);
+                assertThat(other.readResponse().status()).isEqualTo(400);
             }
             exchange.respond(Response.text(200, "at last"));
-            assertThat(client.respond().text()).isEqualTo("at last");
+            assertThat(client.readResponse().text()).isEqualTo("at last");
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
-    void getLargeAnswersWhole(boolean nio) throws Exception {
+    void receivesCompleteLargeResponse(boolean nio) throws Exception {
         EventLoopHandler large = EventLoopHandler.blocking(request -> Response.of(200).stream((long) PIECE_BYTES * PIECES, sink -> {
             for (int i = 0; i < PIECES; i++) sink.write(ByteBuffer.allocate(PIECE_BYTES));
         }));
         try (TestServer server = start(nio, Routes.builder().fallback(large)); RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/"));
             client.finishSending();
-            assertThat(client.respond().body()).hasSize(PIECE_BYTES * PIECES);
+            assertThat(client.readResponse().body()).hasSize(PIECE_BYTES * PIECES);
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
-    void areToldApartFromThoseThatLeft(boolean nio) throws Exception {
+    void isDistinguishedFromDisconnect(boolean nio) throws Exception {
         BlockingQueue<Exchange> slow = new LinkedBlockingQueue<>();
         try (TestServer server = start(nio, Routes.builder().fallback(slow::add));
                 RawClient waiting = server.connect(); RawClient leaving = server.connect()) {
             waiting.send(ExchangeTest.get("/"));
             waiting.finishSending();
-            Exchange asked = slow.take();
+            Exchange halfClosed = slow.take();
             leaving.send(ExchangeTest.get("/"));
-            Exchange left = slow.take();
-            assertThat(left.request().isAbandoned()).isFalse();
+            Exchange disconnected = slow.take();
+            assertThat(disconnected.request().isAbandoned()).isFalse();
             leaving.reset();
-            Await.until("the disconnect is detected", Duration.ofSeconds(60), () -> left.request().isAbandoned());
-            assertThat(asked.request().isAbandoned()).isFalse();
-            left.respond(Response.of(204));
-            asked.respond(Response.of(204));
-            assertThat(waiting.respond().status()).isEqualTo(204);
+            Await.until("the disconnect is detected", Duration.ofSeconds(60), () -> disconnected.request().isAbandoned());
+            assertThat(halfClosed.request().isAbandoned()).isFalse();
+            disconnected.respond(Response.of(204));
+            halfClosed.respond(Response.of(204));
+            assertThat(waiting.readResponse().status()).isEqualTo(204);
         }
     }
 
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
-    void getNothingForHalfARequest(boolean nio) throws Exception {
+    void partialRequestGetsNoResponse(boolean nio) throws Exception {
         try (TestServer server = start(nio, Routes.builder().fallback(x -> x.respond(Response.of(204))));
                 RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/") + "GET / HTTP/1.1\r\nHost:");
             client.finishSending();
-            assertThat(client.respond().status()).isEqualTo(204);
+            assertThat(client.readResponse().status()).isEqualTo(204);
             assertThat(client.isClosedByServer()).isTrue();
         }
     }

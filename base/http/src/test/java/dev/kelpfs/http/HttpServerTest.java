@@ -23,7 +23,7 @@ class HttpServerTest {
     private static final Routes.Builder HELLO = Routes.builder().fallback(x -> x.respond(Response.text(200, "hello")));
 
     @Test
-    void listensOnAllAddressesOfAName() throws Exception {
+    void listensOnAllResolvedAddresses() throws Exception {
         List<InetSocketAddress> addresses = ListenAddresses.of("localhost", 0);
         try (HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
                 HttpServer server = HttpServer.start(runtime, HttpServerOptions.on(addresses), HELLO.build())) {
@@ -38,7 +38,7 @@ class HttpServerTest {
     }
 
     @Test
-    void passesOverAddressesThatTheMachineLacks() throws Exception {
+    void skipsNonLocalAddresses() throws Exception {
         // 203.0.113.0/24 is reserved for documentation, so no local interface has this address.
         InetSocketAddress absent = new InetSocketAddress("203.0.113.1", 0);
         try (HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system())) {
@@ -54,7 +54,7 @@ class HttpServerTest {
     }
 
     @Test
-    void aConvenientAddressThatIsTakenIsDoneWithout() throws Exception {
+    void skipsAdditionalAddressInUse() throws Exception {
         try (TestServer first = TestServer.start(HELLO);
                 HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system())) {
             HttpServerOptions options = HttpServerOptions.on(List.of(TestServer.loopback(0)));
@@ -71,16 +71,16 @@ class HttpServerTest {
     }
 
     @Test
-    void loopbackStandsBesideForeignAddressesOnly() {
+    void addsLoopbackOnlyWhenNotCovered() {
         InetSocketAddress foreign = new InetSocketAddress("203.0.113.7", 80);
-        assertThat(ListenAddresses.loopbackBeside(List.of(foreign)))
+        assertThat(ListenAddresses.additionalLoopback(List.of(foreign)))
                 .containsExactly(new InetSocketAddress(InetAddress.getLoopbackAddress(), 80));
-        assertThat(ListenAddresses.loopbackBeside(List.of(foreign, TestServer.loopback(80)))).isEmpty();
-        assertThat(ListenAddresses.loopbackBeside(List.of(new InetSocketAddress(80)))).isEmpty();
+        assertThat(ListenAddresses.additionalLoopback(List.of(foreign, TestServer.loopback(80)))).isEmpty();
+        assertThat(ListenAddresses.additionalLoopback(List.of(new InetSocketAddress(80)))).isEmpty();
     }
 
     @Test
-    void portInUseIsNamed() throws Exception {
+    void reportsPortInUse() throws Exception {
         try (TestServer first = TestServer.start(HELLO);
                 HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system())) {
             HttpServerOptions same = HttpServerOptions.on(List.of(TestServer.loopback(first.port())));
@@ -92,7 +92,7 @@ class HttpServerTest {
     }
 
     @Test
-    void unknownNamesAreNamed() {
+    void reportsUnknownHost() {
         assertThatThrownBy(() -> ListenAddresses.of("no-such-name.invalid", 1))
                 .isInstanceOf(UnknownHostException.class)
                 .hasMessageContaining("no-such-name.invalid");
@@ -105,23 +105,23 @@ class HttpServerTest {
     }
 
     @Test
-    void tooManyConnectionsAreTurnedAway() throws Exception {
+    void rejectsExcessConnections() throws Exception {
         try (TestServer server =
                 TestServer.start(HELLO, options -> options.withLimits(HttpLimits.defaults().withMaxConnections(2)))) {
             RawClient first = server.connect();
             try (first; RawClient second = server.connect()) {
                 for (RawClient client : List.of(first, second)) {
                     client.send(ExchangeTest.get("/"));
-                    assertThat(client.respond().status()).isEqualTo(200);
+                    assertThat(client.readResponse().status()).isEqualTo(200);
                 }
                 try (RawClient third = server.connect()) {
-                    RawClient.RawResponse answer = third.respond();
-                    assertThat(answer.status()).isEqualTo(503);
+                    RawClient.RawResponse response = third.readResponse();
+                    assertThat(response.status()).isEqualTo(503);
                     assertThat(third.isClosedByServer()).isTrue();
                 }
             }
             Await.until("a connection slot is free again", Duration.ofSeconds(60), () ->
-                    server.ask(ExchangeTest.get("/")).status() == 200);
+                    server.send(ExchangeTest.get("/")).status() == 200);
         }
     }
 
@@ -133,16 +133,16 @@ class HttpServerTest {
                 options -> options.withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofSeconds(30))));
         try (server; RawClient idle = server.connect(); RawClient busy = server.connect()) {
             idle.send(ExchangeTest.get("/"));
-            assertThat(idle.respond().status()).isEqualTo(200);
+            assertThat(idle.readResponse().status()).isEqualTo(200);
             busy.send(ExchangeTest.get("/slow"));
             Exchange exchange = running.get(60, TimeUnit.SECONDS);
             Thread closer = Thread.ofVirtual().start(server.server()::close);
             assertThat(idle.isClosedByServer()).isTrue();
             assertThatThrownBy(server::connect).isInstanceOf(IOException.class);
             exchange.respond(Response.text(200, "finished"));
-            RawClient.RawResponse answer = busy.respond();
-            assertThat(answer.text()).isEqualTo("finished");
-            assertThat(answer.header("Connection")).isEqualTo("close");
+            RawClient.RawResponse response = busy.readResponse();
+            assertThat(response.text()).isEqualTo("finished");
+            assertThat(response.header("Connection")).isEqualTo("close");
             assertThat(busy.isClosedByServer()).isTrue();
             closer.join();
         }

@@ -15,7 +15,7 @@ class IncomingBodyTest {
     private final IncomingBody body = new IncomingBody(collecting);
 
     @Test
-    void countsWhileItIsCollectedHoweverThatEnds() {
+    void chargesBudgetOnlyWhileCollecting() {
         Map<String, Consumer<IncomingBody>> ends = Map.of(
                 "complete", IncomingBody::end,
                 "cut", cut -> cut.abort(new RequestBodyException(400, "cut")),
@@ -34,7 +34,7 @@ class IncomingBodyTest {
     }
 
     @Test
-    void whatCostsLessThanItsConnectionDoesNotCount() {
+    void smallBodiesAreNotCharged() {
         BufferBudget nothing = new BufferBudget(0);
         IncomingBody small = new IncomingBody(nothing);
         small.begin(4096);

@@ -93,55 +93,55 @@ class MalformedRequestTest {
 
     @ParameterizedTest(name = "{1}: {0}")
     @MethodSource("requests")
-    void isRefused(int status, String what, String request) throws Exception {
+    void rejectsMalformedRequest(int status, String what, String request) throws Exception {
         try (RawClient client = server.connect()) {
             // The trailing bytes must not be parsed as a request.
             client.send(request + "GET /smuggled HTTP/1.1\r\nHost: x\r\n\r\n");
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.status()).isEqualTo(status);
-            assertThat(answer.header("Connection")).isEqualTo("close");
-            assertThat(answer.text()).isNotBlank();
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.status()).isEqualTo(status);
+            assertThat(response.header("Connection")).isEqualTo("close");
+            assertThat(response.text()).isNotBlank();
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @Test
-    void endlessHeadersAreCutOff() throws Exception {
+    void rejectsEndlessHeaders() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHost: x\r\n");
             for (int i = 0; i < 500; i++) client.send("Header-" + i + ": value\r\n");
-            assertThat(client.respond().status()).isEqualTo(431);
+            assertThat(client.readResponse().status()).isEqualTo(431);
         }
     }
 
     @Test
-    void endlessChunksAreCutOff() throws Exception {
+    void rejectsEndlessChunks() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
             for (int i = 0; i < 101; i++) client.send("a\r\n0123456789\r\n");
-            assertThat(client.respond().status()).isEqualTo(413);
+            assertThat(client.readResponse().status()).isEqualTo(413);
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @Test
-    void truncatedBodyIsNoShortBody() throws Exception {
+    void rejectsTruncatedBody() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nabc");
             client.finishSending();
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.text()).contains("3 bytes of 10");
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.text()).contains("3 bytes of 10");
             assertThat(client.isClosedByServer()).isTrue();
         }
     }
 
     @Test
-    void truncatedChunksAreNoShortBody() throws Exception {
+    void rejectsTruncatedChunks() throws Exception {
         try (RawClient client = server.connect()) {
             client.send("POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n");
             client.finishSending();
-            assertThat(client.respond().status()).isEqualTo(400);
+            assertThat(client.readResponse().status()).isEqualTo(400);
         }
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the HTTP parsers for dates, queries, paths and request ids. */
 class ParsersTest {
     @Test
-    void datesComeBack() {
+    void roundTripsDates() {
         Instant time = Instant.parse("1994-11-06T08:49:37Z");
         assertThat(HttpDates.format(time)).isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
         assertThat(HttpDates.parse("Sun, 06 Nov 1994 08:49:37 GMT")).contains(time);
@@ -35,12 +35,12 @@ class ParsersTest {
         "Sun Nov  6 08:49:37 1994", "Xxx, 06 Nov 1994 08:49:37 GMT", "Sun, 06 Xxx 1994 08:49:37 GMT",
         "Sun, 31 Feb 1994 08:49:37 GMT",
         "Sun, 06 Nov 1994 24:49:37 GMT", "Sun, 06 Nov 1994 08:4a:37 GMT", "sun, 06 nov 1994 08:49:37 gmt"})
-    void otherDatesAreIgnored(String text) {
+    void ignoresOtherDateFormats(String text) {
         assertThat(HttpDates.parse(text)).isEmpty();
     }
 
     @Test
-    void queriesAreRead() {
+    void parsesQueries() {
         Query query = Query.parse("a=1&b=%C3%A4+x&a=2&c&=d&&e=%3D%26");
         assertThat(query.first("a")).contains("1");
         assertThat(query.all("a")).containsExactly("1", "2");
@@ -56,7 +56,7 @@ class ParsersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a=1&b=%", "a=1&b=%2", "a=1&b=%zz", "a=1&%g0=b", "a=1&b=2;c=3", "x;y&a=1"})
-    void faultyPartsAreLeftOutAndNamed(String raw) {
+    void skipsAndReportsMalformedParameters(String raw) {
         Query query = Query.parse(raw);
         assertThat(query.first("a")).contains("1");
         assertThat(query.asMap()).containsOnlyKeys("a");
@@ -69,13 +69,13 @@ class ParsersTest {
         "/../..,/,false", "/a/.,/a,false", "/a/..,/,false", "/a/../,/,false", "/...,/...,true", "/a/.b,/a/.b,true",
         "/a/..b/,/a/..b/,true",
         "/./,/,false", "*,/*,true"})
-    void pathsAreCleaned(String path, String clean, boolean isClean) {
+    void normalizesPaths(String path, String clean, boolean isClean) {
         assertThat(PathNormalizer.clean(path)).isEqualTo(clean);
         assertThat(PathNormalizer.isClean(path)).isEqualTo(isClean);
     }
 
     @Test
-    void pathsComeBackFromTheirEscapes() {
+    void roundTripsPercentEncodedPaths() {
         String path = "/a b/%/\u00e4\u20ac?#[]\"<>;=:@&$+,/3,01637037d6";
         assertThat(PercentCoding.decodePath(PercentCoding.encodePath(path))).contains(path);
         assertThat(PercentCoding.encodePath("/3,01.txt")).isEqualTo("/3,01.txt");
@@ -86,7 +86,7 @@ class ParsersTest {
     }
 
     @Test
-    void requestIdsAreClockAndChance() {
+    void requestIdsCombineTimeAndRandomness() {
         Instant now = Instant.parse("2026-11-01T00:00:00.000000255Z");
         RequestIds ids = new RequestIds(InstantSource.fixed(now), new SplittableRandom(1));
         String clock = String.format("%X", now.getEpochSecond() * 1_000_000_000L + 255);

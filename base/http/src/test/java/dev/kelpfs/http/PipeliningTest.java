@@ -21,19 +21,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests requests that are sent before the responses to earlier ones have arrived. */
 class PipeliningTest {
     private static final int REQUESTS = 3000;
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
 
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
-    void answersComeInOrder(boolean nio) throws Exception {
+    void respondsInOrder(boolean nio) throws Exception {
         AtomicInteger running = new AtomicInteger();
-        AtomicInteger mostAtOnce = new AtomicInteger();
+        AtomicInteger maxConcurrency = new AtomicInteger();
         try (ExecutorService pool = Executors.newFixedThreadPool(4);
                 TestServer server = start(nio, Routes.builder()
                         .any("/loop", x -> x.respond(Response.text(200, x.request().rawQuery())))
                         .any("/collect", x -> x.collect(10_000, body -> x.respond(Response.text(200, x.request().rawQuery()))))
                         .any("/thread", EventLoopHandler.blocking(r -> {
-                            mostAtOnce.accumulateAndGet(running.incrementAndGet(), Math::max);
+                            maxConcurrency.accumulateAndGet(running.incrementAndGet(), Math::max);
                             running.decrementAndGet();
                             byte[] text = r.rawQuery().getBytes(StandardCharsets.US_ASCII);
                             return Response.of(200).stream(sink -> sink.write(ByteBuffer.wrap(text)));
@@ -57,31 +57,31 @@ class PipeliningTest {
                     throw new UncheckedIOException(failed);
                 }
             });
-            for (int i = 0; i < REQUESTS; i++) assertThat(client.respond().text()).isEqualTo(Integer.toString(i));
+            for (int i = 0; i < REQUESTS; i++) assertThat(client.readResponse().text()).isEqualTo(Integer.toString(i));
             assertThat(client.isClosedByServer()).isTrue();
             sender.join();
-            assertThat(mostAtOnce).hasValue(1);
+            assertThat(maxConcurrency).hasValue(1);
         }
     }
 
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
     void nothingIsDecodedAheadOfABusyHandler(boolean nio) throws Exception {
-        AtomicInteger begun = new AtomicInteger();
+        AtomicInteger started = new AtomicInteger();
         CompletableFuture<Exchange> first = new CompletableFuture<>();
         try (TestServer server = start(nio, Routes.builder().fallback(x -> {
-                    if (begun.incrementAndGet() == 1) first.complete(x);
+                    if (started.incrementAndGet() == 1) first.complete(x);
                     else x.respond(Response.of(204));
                 }));
                 RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/").repeat(100));
             Exchange waiting = first.get(60, TimeUnit.SECONDS);
             // A response on a second connection proves that the event loops have had time to make progress.
-            assertThat(server.ask(ExchangeTest.get("/")).status()).isEqualTo(204);
-            assertThat(begun).hasValue(2);
+            assertThat(server.send(ExchangeTest.get("/")).status()).isEqualTo(204);
+            assertThat(started).hasValue(2);
             waiting.respond(Response.of(204));
-            for (int i = 0; i < 100; i++) assertThat(client.respond().status()).isEqualTo(204);
-            Await.until("all requests have run", LIMIT, () -> begun.get() == 101);
+            for (int i = 0; i < 100; i++) assertThat(client.readResponse().status()).isEqualTo(204);
+            Await.until("all requests have run", LIMIT, () -> started.get() == 101);
         }
     }
 

@@ -79,7 +79,7 @@ final class RawClient implements AutoCloseable {
         socket.close();
     }
 
-    RawResponse respond() throws IOException {
+    RawResponse readResponse() throws IOException {
         RawResponse head = head();
         if (head.status == 204 || head.status == 304) return head;
         return new RawResponse(head.status, head.headers, body(head));
@@ -104,7 +104,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Returns whether unread bytes are available. */
-    boolean isResponseThere() throws IOException {
+    boolean hasUnreadBytes() throws IOException {
         return in.available() > 0;
     }
 

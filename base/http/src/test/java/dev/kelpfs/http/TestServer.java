@@ -61,10 +61,10 @@ final class TestServer implements AutoCloseable {
     }
 
     /** Sends one request on a new connection. */
-    RawClient.RawResponse ask(String request) throws IOException {
+    RawClient.RawResponse send(String request) throws IOException {
         try (RawClient client = connect()) {
             client.send(request);
-            return client.respond();
+            return client.readResponse();
         }
     }
 

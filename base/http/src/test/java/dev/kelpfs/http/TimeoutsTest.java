@@ -17,13 +17,13 @@ class TimeoutsTest {
     private static final Duration LONG = Duration.ofSeconds(50);
 
     @Test
-    void idleConnectionIsClosedWithoutAWord() throws Exception {
+    void closesIdleConnectionSilently() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withIdle(SHORT))) {
             // A client that is late with its first request also counts as idle; in that case, retry with a new one.
             Await.until("the idle connection is closed after a timely request", LONG, () -> {
                 try (RawClient client = server.connect()) {
                     client.send(ExchangeTest.get("/"));
-                    assertThat(client.respond().status()).isEqualTo(200);
+                    assertThat(client.readResponse().status()).isEqualTo(200);
                     assertThat(client.readToEnd()).isEmpty();
                     return true;
                 }
@@ -32,35 +32,35 @@ class TimeoutsTest {
     }
 
     @Test
-    void slowHeadIsAnsweredAndClosed() throws Exception {
+    void slowHeadGets408AndClose() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT)); RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHo");
-            RawClient.RawResponse answer = client.respond();
-            assertThat(answer.status()).isEqualTo(408);
+            RawClient.RawResponse response = client.readResponse();
+            assertThat(response.status()).isEqualTo(408);
             assertThat(client.readToEnd()).isEmpty();
         }
     }
 
     @Test
-    void headThatDripsIsNoExcuse() throws Exception {
+    void tricklingHeadTimesOut() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT)); RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHost: x\r\n");
             Await.until("the server times out", Duration.ofSeconds(60), () -> {
-                if (client.isResponseThere()) return true;
+                if (client.hasUnreadBytes()) return true;
                 client.send("A: b\r\n");
                 return false;
             });
-            assertThat(client.respond().status()).isEqualTo(408);
+            assertThat(client.readResponse().status()).isEqualTo(408);
         }
     }
 
     @Test
-    void silentBodyIsAnsweredAndClosed() throws Exception {
+    void stalledBodyGets408AndClose() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withBody(SHORT, 0))) {
             for (String path : new String[] {"/collect", "/stream"}) {
                 try (RawClient client = server.connect()) {
                     client.send("POST " + path + " HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\nabc");
-                    assertThat(client.respond().status()).isEqualTo(408);
+                    assertThat(client.readResponse().status()).isEqualTo(408);
                     assertThat(client.readToEnd()).isEmpty();
                 }
             }
@@ -68,45 +68,45 @@ class TimeoutsTest {
     }
 
     @Test
-    void drippingBodyIsTooSlow() throws Exception {
+    void tricklingBodyTimesOut() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withBody(SHORT, 1_000_000)); RawClient client = server.connect()) {
             client.send("POST /collect HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\nabc");
             Await.until("the server times out", Duration.ofSeconds(60), () -> {
-                if (client.isResponseThere()) return true;
+                if (client.hasUnreadBytes()) return true;
                 client.send("a");
                 return false;
             });
-            assertThat(client.respond().status()).isEqualTo(408);
+            assertThat(client.readResponse().status()).isEqualTo(408);
         }
     }
 
     @Test
-    void slowHandlersAreNobodysFault() throws Exception {
+    void slowHandlerDoesNotTimeOut() throws Exception {
         CompletableFuture<Exchange> waiting = new CompletableFuture<>();
         // Long enough to send a request on a new connection, even on a busy machine.
         Duration idleLimit = Duration.ofSeconds(3);
-        HttpTimeouts impatient = HttpTimeouts.defaults().withIdle(idleLimit).withHead(SHORT).withBody(SHORT, 1_000_000);
+        HttpTimeouts strict = HttpTimeouts.defaults().withIdle(idleLimit).withHead(SHORT).withBody(SHORT, 1_000_000);
         try (TestServer server = TestServer.start(
                         Routes.builder().get("/slow", waiting::complete).fallback(x -> x.respond(Response.of(204))),
-                        options -> options.withTimeouts(impatient.withDrain(Duration.ZERO)));
+                        options -> options.withTimeouts(strict.withDrain(Duration.ZERO)));
                 RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/slow"));
             Exchange exchange = waiting.get(60, TimeUnit.SECONDS);
             try (RawClient idle = server.connect()) {
                 idle.send(ExchangeTest.get("/"));
-                assertThat(idle.respond().status()).isEqualTo(204);
+                assertThat(idle.readResponse().status()).isEqualTo(204);
                 // Once a later idle connection has been closed, the busy connection's timeouts have been checked too.
                 assertThat(idle.readToEnd()).isEmpty();
             }
             exchange.respond(Response.text(200, "at last"));
-            assertThat(client.respond().text()).isEqualTo("at last");
+            assertThat(client.readResponse().text()).isEqualTo("at last");
         }
     }
 
     @Test
-    void clientThatTakesNothingIsCutOff() throws Exception {
+    void disconnectsClientThatDoesNotRead() throws Exception {
         CountDownLatch cut = new CountDownLatch(1);
-        HttpTimeouts impatient = HttpTimeouts.defaults().withIdle(SHORT);
+        HttpTimeouts strict = HttpTimeouts.defaults().withIdle(SHORT);
         try (TestServer server = TestServer.start(
                         Routes.builder().fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
                             try {
@@ -116,7 +116,7 @@ class TimeoutsTest {
                                 throw gone;
                             }
                         }))),
-                        options -> options.withTimeouts(impatient))) {
+                        options -> options.withTimeouts(strict))) {
             Await.until("the stalled client is disconnected after a timely request", LONG, () -> {
                 try (RawClient client = server.connect()) {
                     client.send(ExchangeTest.get("/"));
@@ -128,12 +128,12 @@ class TimeoutsTest {
     }
 
     @Test
-    void answerIsSeenByAClientThatKeepsSending() throws Exception {
+    void responseReachesClientThatKeepsSending() throws Exception {
         try (TestServer server = start(HttpTimeouts.defaults().withLinger(Duration.ofSeconds(30)));
                 RawClient client = server.connect()) {
             client.send("POST /refuse HTTP/1.1\r\nHost: x\r\nContent-Length: 100000000\r\n\r\n");
             for (int i = 0; i < 100; i++) client.send(new byte[10_000]);
-            assertThat(client.respond().status()).isEqualTo(403);
+            assertThat(client.readResponse().status()).isEqualTo(403);
             client.finishSending();
             assertThat(client.isClosedByServer()).isTrue();
         }

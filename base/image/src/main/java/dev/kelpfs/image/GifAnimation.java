@@ -52,7 +52,7 @@ record GifAnimation(int width, int height, int frames) {
      *
      * @param change receives the fully composited image of each frame
      */
-    byte[] changed(byte[] file, UnaryOperator<BufferedImage> change) throws IOException {
+    byte[] transform(byte[] file, UnaryOperator<BufferedImage> change) throws IOException {
         ImageReader reader = reader(file);
         ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -61,17 +61,17 @@ record GifAnimation(int width, int height, int frames) {
             writer.prepareWriteSequence(null);
             BufferedImage canvas = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
             for (int i = 0; i < frames; i++) {
-                IIOMetadataNode about = (IIOMetadataNode) reader.getImageMetadata(i).getAsTree(FRAME_FORMAT);
-                IIOMetadataNode place = child(about, "ImageDescriptor");
-                int left = Integer.parseInt(place.getAttribute("imageLeftPosition"));
-                int top = Integer.parseInt(place.getAttribute("imageTopPosition"));
+                IIOMetadataNode frameInfo = (IIOMetadataNode) reader.getImageMetadata(i).getAsTree(FRAME_FORMAT);
+                IIOMetadataNode descriptor = child(frameInfo, "ImageDescriptor");
+                int left = Integer.parseInt(descriptor.getAttribute("imageLeftPosition"));
+                int top = Integer.parseInt(descriptor.getAttribute("imageTopPosition"));
                 BufferedImage frame = reader.read(i);
-                String disposal = child(about, CONTROL).getAttribute("disposalMethod");
+                String disposal = child(frameInfo, CONTROL).getAttribute("disposalMethod");
                 BufferedImage before = disposal.equals("restoreToPrevious") ? copy(canvas) : canvas;
                 draw(canvas, frame, left, top);
-                BufferedImage shown = ImageUtil.createIndexed(change.apply(canvas), COLORS, Color.WHITE,
+                BufferedImage indexed = ImageUtil.createIndexed(change.apply(canvas), COLORS, Color.WHITE,
                         ImageUtil.DITHER_NONE | ImageUtil.TRANSPARENCY_BITMASK);
-                writer.writeToSequence(new IIOImage(shown, null, described(writer, shown, about)), null);
+                writer.writeToSequence(new IIOImage(indexed, null, frameMetadata(writer, indexed, frameInfo)), null);
                 if (disposal.equals("restoreToBackgroundColor")) clear(canvas, left, top, frame.getWidth(), frame.getHeight());
                 canvas = before;
             }
@@ -84,7 +84,7 @@ record GifAnimation(int width, int height, int frames) {
     }
 
     /** Builds metadata for a full-canvas frame, keeping the original frame's delay and loop count. */
-    private static IIOMetadata described(ImageWriter writer, BufferedImage frame, IIOMetadataNode original) throws IOException {
+    private static IIOMetadata frameMetadata(ImageWriter writer, BufferedImage frame, IIOMetadataNode original) throws IOException {
         IIOMetadata metadata = writer.getDefaultImageMetadata(ImageTypeSpecifier.createFromRenderedImage(frame), null);
         IIOMetadataNode root = (IIOMetadataNode) metadata.getAsTree(FRAME_FORMAT);
         IIOMetadataNode control = child(root, CONTROL);
@@ -108,9 +108,9 @@ record GifAnimation(int width, int height, int frames) {
     private static IIOMetadataNode child(IIOMetadataNode parent, String name) {
         NodeList found = parent.getElementsByTagName(name);
         if (found.getLength() > 0) return (IIOMetadataNode) found.item(0);
-        IIOMetadataNode made = new IIOMetadataNode(name);
-        parent.appendChild(made);
-        return made;
+        IIOMetadataNode created = new IIOMetadataNode(name);
+        parent.appendChild(created);
+        return created;
     }
 
     private static void draw(BufferedImage canvas, BufferedImage frame, int left, int top) {

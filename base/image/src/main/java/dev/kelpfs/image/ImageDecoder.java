@@ -17,11 +17,11 @@ final class ImageDecoder implements AutoCloseable {
     private static final Set<String> FORMATS = Set.of("png", "jpeg", "jpg", "gif", "webp");
 
     private final ImageReader reader;
-    private final boolean holdsAll;
+    private final boolean decodesFullImage;
 
-    private ImageDecoder(ImageReader reader, boolean holdsAll) {
+    private ImageDecoder(ImageReader reader, boolean decodesFullImage) {
         this.reader = reader;
-        this.holdsAll = holdsAll;
+        this.decodesFullImage = decodesFullImage;
     }
 
     /** Opens a decoder, or returns empty if the file is not in a supported image format. */
@@ -51,15 +51,15 @@ final class ImageDecoder implements AutoCloseable {
 
     /** Returns the number of pixels held in memory while a region is decoded. */
     long heldPixels(ResizePlan.Part part, int step) throws IOException {
-        return holdsAll ? (long) width() * height() : part.pixels() / ((long) step * step);
+        return decodesFullImage ? (long) width() * height() : part.pixels() / ((long) step * step);
     }
 
     /** Decodes every {@code step}th row and column of a region of the first image. */
     BufferedImage read(ResizePlan.Part part, int step) throws IOException {
-        ImageReadParam how = reader.getDefaultReadParam();
-        how.setSourceRegion(new Rectangle(part.left(), part.top(), part.width(), part.height()));
-        how.setSourceSubsampling(step, step, 0, 0);
-        return reader.read(0, how);
+        ImageReadParam params = reader.getDefaultReadParam();
+        params.setSourceRegion(new Rectangle(part.left(), part.top(), part.width(), part.height()));
+        params.setSourceSubsampling(step, step, 0, 0);
+        return reader.read(0, params);
     }
 
     @Override

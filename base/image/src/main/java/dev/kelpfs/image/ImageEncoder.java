@@ -17,19 +17,19 @@ final class ImageEncoder {
 
     private ImageEncoder() {}
 
-    static byte[] write(BufferedImage picture, ImageFormat format) throws IOException {
-        ImageWriter writer = ImageIO.getImageWritersByFormatName(format.written()).next();
+    static byte[] write(BufferedImage image, ImageFormat format) throws IOException {
+        ImageWriter writer = ImageIO.getImageWritersByFormatName(format.outputFormat()).next();
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (var out = new MemoryCacheImageOutputStream(file)) {
             writer.setOutput(out);
-            ImageWriteParam how = writer.getDefaultWriteParam();
-            BufferedImage written = picture;
+            ImageWriteParam params = writer.getDefaultWriteParam();
+            BufferedImage output = image;
             if (format == ImageFormat.JPEG) {
-                how.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-                how.setCompressionQuality(JPEG_QUALITY);
-                written = opaque(picture);
+                params.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
+                params.setCompressionQuality(JPEG_QUALITY);
+                output = opaque(image);
             }
-            writer.write(null, new IIOImage(written, null, null), how);
+            writer.write(null, new IIOImage(output, null, null), params);
         } finally {
             writer.dispose();
         }
@@ -37,21 +37,21 @@ final class ImageEncoder {
     }
 
     /** Converts the image to a packed-int type, which all operations support. */
-    static BufferedImage withIntegers(BufferedImage picture) {
-        int type = picture.getColorModel().hasAlpha() ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
-        return picture.getType() == type ? picture : drawn(picture, type, new Color(0, true));
+    static BufferedImage toPackedInts(BufferedImage image) {
+        int type = image.getColorModel().hasAlpha() ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
+        return image.getType() == type ? image : drawn(image, type, new Color(0, true));
     }
 
     /** Flattens transparent pixels to white, because JPEG has no transparency. */
-    private static BufferedImage opaque(BufferedImage picture) {
-        return picture.getColorModel().hasAlpha() ? drawn(picture, BufferedImage.TYPE_INT_RGB, Color.WHITE) : picture;
+    private static BufferedImage opaque(BufferedImage image) {
+        return image.getColorModel().hasAlpha() ? drawn(image, BufferedImage.TYPE_INT_RGB, Color.WHITE) : image;
     }
 
-    private static BufferedImage drawn(BufferedImage picture, int type, Color ground) {
-        BufferedImage copy = new BufferedImage(picture.getWidth(), picture.getHeight(), type);
+    private static BufferedImage drawn(BufferedImage image, int type, Color background) {
+        BufferedImage copy = new BufferedImage(image.getWidth(), image.getHeight(), type);
         Graphics2D graphics = copy.createGraphics();
         try {
-            graphics.drawImage(picture, 0, 0, ground.getAlpha() == 0 ? null : ground, null);
+            graphics.drawImage(image, 0, 0, background.getAlpha() == 0 ? null : background, null);
         } finally {
             graphics.dispose();
         }

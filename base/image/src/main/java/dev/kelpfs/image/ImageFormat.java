@@ -11,11 +11,11 @@ public enum ImageFormat {
     /** Decode only: results are encoded as PNG, and cropping is not supported. */
     WEBP("png", false);
 
-    private final String written;
+    private final String outputFormat;
     private final boolean supportsCrop;
 
-    ImageFormat(String written, boolean supportsCrop) {
-        this.written = written;
+    ImageFormat(String outputFormat, boolean supportsCrop) {
+        this.outputFormat = outputFormat;
         this.supportsCrop = supportsCrop;
     }
 
@@ -35,8 +35,8 @@ public enum ImageFormat {
     }
 
     /** Returns the name of the format used to encode transformed images. */
-    String written() {
-        return written;
+    String outputFormat() {
+        return outputFormat;
     }
 
     boolean supportsCrop() {

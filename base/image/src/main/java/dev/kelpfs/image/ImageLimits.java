@@ -19,7 +19,7 @@ record ImageLimits(long memoryBytes) {
     /** Covers three copies: in stored orientation, upright, and for encoding. */
     private static final int BYTES_PER_RESULT_PIXEL = 16;
 
-    private static final int FIRST_PART = 3;
+    private static final int INITIAL_DIVISOR = 3;
 
     /**
      * Returns the subsampling step, where 1 decodes everything. At least twice the result's rows and columns are
@@ -36,14 +36,14 @@ record ImageLimits(long memoryBytes) {
     }
 
     /** Returns the memory to reserve when only the file length is known: enough for a heavily downscaled photo. */
-    long firstBytes(long fileBytes) {
-        return Math.min(memoryBytes, fileBytes + memoryBytes / FIRST_PART);
+    long initialBytes(long fileBytes) {
+        return Math.min(memoryBytes, fileBytes + memoryBytes / INITIAL_DIVISOR);
     }
 
     /** Returns the memory needed for a plan. */
     static long bytes(long fileBytes, ResizePlan plan, long heldPixels) {
-        long between = (long) plan.width() * (plan.part().height() / step(plan)) * Integer.BYTES;
-        return fileBytes + heldPixels * BYTES_PER_HELD_PIXEL + plan.pixels() * BYTES_PER_RESULT_PIXEL + between;
+        long intermediateBytes = (long) plan.width() * (plan.part().height() / step(plan)) * Integer.BYTES;
+        return fileBytes + heldPixels * BYTES_PER_HELD_PIXEL + plan.pixels() * BYTES_PER_RESULT_PIXEL + intermediateBytes;
     }
 
     /**

@@ -25,7 +25,7 @@ final class ImageMemory {
 
     /** This field, the next two, and all fields of reservations are guarded by {@code lock}. */
     @GuardedBy("lock")
-    private final List<Share> waiting = new ArrayList<>();
+    private final List<Reservation> waiting = new ArrayList<>();
     @GuardedBy("lock")
     private long freeBytes;
     @GuardedBy("lock")
@@ -43,22 +43,22 @@ final class ImageMemory {
      * @param abandoned polled while waiting; returns true if the client has disconnected
      * @return empty on timeout or if the client disconnected
      */
-    Optional<Share> acquire(long bytes, Duration maxWait, BooleanSupplier abandoned) throws InterruptedException {
+    Optional<Reservation> acquire(long bytes, Duration maxWait, BooleanSupplier abandoned) throws InterruptedException {
         lock.lockInterruptibly();
-        Share share = new Share(bytes, lock.newCondition());
+        Reservation reservation = new Reservation(bytes, lock.newCondition());
         boolean complete = false;
         try {
-            waiting.add(share);
+            waiting.add(reservation);
             grant();
             long left = maxWait.toNanos();
-            while (!share.granted && left > 0 && !abandoned.getAsBoolean()) {
+            while (!reservation.granted && left > 0 && !abandoned.getAsBoolean()) {
                 long slice = Math.min(left, CHECK_NANOS);
-                left -= slice - share.turn.awaitNanos(slice);
+                left -= slice - reservation.turn.awaitNanos(slice);
             }
-            complete = share.granted;
-            return complete ? Optional.of(share) : Optional.empty();
+            complete = reservation.granted;
+            return complete ? Optional.of(reservation) : Optional.empty();
         } finally {
-            if (!complete) share.close();
+            if (!complete) reservation.close();
             lock.unlock();
         }
     }
@@ -76,10 +76,10 @@ final class ImageMemory {
     /** Grants free memory to waiting requests. */
     @GuardedBy("lock")
     private void grant() {
-        for (Iterator<Share> asks = waiting.iterator(); asks.hasNext(); ) {
-            Share next = asks.next();
+        for (Iterator<Reservation> requests = waiting.iterator(); requests.hasNext(); ) {
+            Reservation next = requests.next();
             if (next.bytes <= freeBytes) {
-                asks.remove();
+                requests.remove();
                 freeBytes -= next.bytes;
                 next.granted = true;
                 next.turn.signal();
@@ -91,23 +91,23 @@ final class ImageMemory {
     }
 
     /** The memory reserved for one image. Closing releases it. */
-    final class Share implements AutoCloseable {
+    final class Reservation implements AutoCloseable {
         private final Condition turn;
         private long bytes;
         private boolean granted;
         private boolean finished;
 
-        private Share(long bytes, Condition turn) {
+        private Reservation(long bytes, Condition turn) {
             this.bytes = bytes;
             this.turn = turn;
         }
 
         /** Resizes the reservation without blocking. Returns false if the memory is not available. */
-        boolean resize(long wantedBytes) {
+        boolean resize(long requestedBytes) {
             lock.lock();
             try {
-                if (wantedBytes - bytes > freeBytes) return false;
-                change(wantedBytes);
+                if (requestedBytes - bytes > freeBytes) return false;
+                change(requestedBytes);
                 return true;
             } finally {
                 lock.unlock();

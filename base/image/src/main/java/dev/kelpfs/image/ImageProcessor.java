@@ -66,26 +66,26 @@ public final class ImageProcessor implements AutoCloseable {
      */
     public ImageResult transform(ImageSource file, ImageFormat format, ResizeRequest request)
             throws IOException, InterruptedException {
-        return process(file, (content, share) -> {
+        return process(file, (content, reservation) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
                 if (reader == null) return UNCHANGED;
                 GifAnimation animation = format == ImageFormat.GIF ? GifAnimation.of(content).orElse(null) : null;
-                if (animation != null) return animated(content, share, animation, request);
-                Orientation orientation = Orientation.of(Orientation.numberIn(content));
+                if (animation != null) return animated(content, reservation, animation, request);
+                Orientation orientation = Orientation.of(Orientation.readExifValue(content));
                 int width = reader.width();
                 int height = reader.height();
                 // Sizes and crops refer to the image as displayed.
                 Optional<ResizePlan> plan = ResizePlan.of(
-                                request, format, orientation.isOnSide() ? height : width, orientation.isOnSide() ? width : height)
+                                request, format, orientation.isSideways() ? height : width, orientation.isSideways() ? width : height)
                         .map(shown -> orientation.stored(shown, width, height));
                 if (plan.isEmpty()) return UNCHANGED;
-                return encode(content, share, reader, plan.get(), decoded ->
+                return encode(content, reservation, reader, plan.get(), decoded ->
                         ImageEncoder.write(orientation.upright(resized(decoded, plan.get())), format));
             }
         });
     }
 
-    private Attempt animated(byte[] file, ImageMemory.Share share, GifAnimation animation, ResizeRequest request) throws IOException {
+    private Attempt animated(byte[] file, ImageMemory.Reservation reservation, GifAnimation animation, ResizeRequest request) throws IOException {
         Optional<ResizePlan> plan = ResizePlan.of(request, ImageFormat.GIF, animation.width(), animation.height());
         if (plan.isEmpty()) return UNCHANGED;
         Optional<String> pixels = ImageLimits.tooManyPixels(animation.width(), animation.height(), animation.frames());
@@ -94,12 +94,12 @@ public final class ImageProcessor implements AutoCloseable {
                 + plan.get().pixels() * animation.frames();
         Optional<String> tooMuch = limits.tooMuchMemory(bytes, plan.get());
         if (tooMuch.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(tooMuch.get()));
-        if (!share.resize(bytes)) return new Attempt.NeedsMore(bytes);
+        if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
         ResizePlan.Part part = plan.get().part();
-        byte[] result = animation.changed(file, frame -> resized(
+        byte[] result = animation.transform(file, frame -> resized(
                 frame.getSubimage(part.left(), part.top(), part.width(), part.height()), plan.get()));
-        share.keep(result.length);
-        return new Attempt.Done(new ImageResult.Changed(result, share::close));
+        reservation.keep(result.length);
+        return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
     }
 
     /**
@@ -108,18 +108,18 @@ public final class ImageProcessor implements AutoCloseable {
      * @param start the first {@link #ORIENTATION_BYTES} of the file, or all of it if it is shorter
      */
     public static boolean isRotated(byte[] start) {
-        return !Orientation.of(Orientation.numberIn(start)).equals(Orientation.UPRIGHT);
+        return !Orientation.of(Orientation.readExifValue(start)).equals(Orientation.UPRIGHT);
     }
 
     /** Applies the EXIF orientation of a JPEG that {@link #isRotated}. The result has no EXIF orientation. */
     public ImageResult upright(ImageSource file) throws IOException, InterruptedException {
-        return process(file, (content, share) -> {
+        return process(file, (content, reservation) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
                 if (reader == null) return UNCHANGED;
-                Orientation orientation = Orientation.of(Orientation.numberIn(content));
+                Orientation orientation = Orientation.of(Orientation.readExifValue(content));
                 var whole = new ResizePlan.Part(0, 0, reader.width(), reader.height());
-                return encode(content, share, reader, new ResizePlan(whole, whole.width(), whole.height()), decoded ->
-                        ImageEncoder.write(orientation.upright(ImageEncoder.withIntegers(decoded)), ImageFormat.JPEG));
+                return encode(content, reservation, reader, new ResizePlan(whole, whole.width(), whole.height()), decoded ->
+                        ImageEncoder.write(orientation.upright(ImageEncoder.toPackedInts(decoded)), ImageFormat.JPEG));
             }
         });
     }
@@ -136,7 +136,7 @@ public final class ImageProcessor implements AutoCloseable {
          *
          * @param reservation the reserved memory, which may be insufficient
          */
-        Attempt run(byte[] file, ImageMemory.Share share) throws IOException;
+        Attempt run(byte[] file, ImageMemory.Reservation reservation) throws IOException;
     }
 
     private sealed interface Attempt {
@@ -154,11 +154,11 @@ public final class ImageProcessor implements AutoCloseable {
     private ImageResult process(ImageSource file, Job job) throws IOException, InterruptedException {
         if (!requests.tryAcquire()) return new ImageResult.Busy();
         try {
-            long bytes = limits.firstBytes(file.bytes());
+            long bytes = limits.initialBytes(file.bytes());
             while (true) {
-                Optional<ImageMemory.Share> share = memory.acquire(bytes, maxWait, file.abandoned());
-                if (share.isEmpty()) return new ImageResult.Busy();
-                switch (attempt(file, job, share.get())) {
+                Optional<ImageMemory.Reservation> reservation = memory.acquire(bytes, maxWait, file.abandoned());
+                if (reservation.isEmpty()) return new ImageResult.Busy();
+                switch (attempt(file, job, reservation.get())) {
                     case Attempt.Done(ImageResult result) -> {
                         return result;
                     }
@@ -172,19 +172,19 @@ public final class ImageProcessor implements AutoCloseable {
     }
 
     /** Runs one attempt and releases its memory, unless the result still needs it. */
-    private Attempt attempt(ImageSource file, Job job, ImageMemory.Share share) throws IOException, InterruptedException {
+    private Attempt attempt(ImageSource file, Job job, ImageMemory.Reservation reservation) throws IOException, InterruptedException {
         boolean transferred = false;
         try {
             byte[] content = file.content().fetch();
-            Attempt attempt = onThread(() -> job.run(content, share));
+            Attempt attempt = onThread(() -> job.run(content, reservation));
             transferred = attempt instanceof Attempt.Done(ImageResult.Changed _);
             return attempt;
         } finally {
-            if (!transferred) share.close();
+            if (!transferred) reservation.close();
         }
     }
 
-    private Attempt encode(byte[] file, ImageMemory.Share share, ImageDecoder reader, ResizePlan plan, Step step)
+    private Attempt encode(byte[] file, ImageMemory.Reservation reservation, ImageDecoder reader, ResizePlan plan, Step step)
             throws IOException {
         Optional<String> pixels = ImageLimits.tooManyPixels(reader.width(), reader.height(), 1);
         if (pixels.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(pixels.get()));
@@ -192,16 +192,16 @@ public final class ImageProcessor implements AutoCloseable {
         long bytes = ImageLimits.bytes(file.length, plan, reader.heldPixels(plan.part(), subsampling));
         Optional<String> tooMuch = limits.tooMuchMemory(bytes, plan);
         if (tooMuch.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(tooMuch.get()));
-        if (!share.resize(bytes)) return new Attempt.NeedsMore(bytes);
+        if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
         byte[] result = step.encode(reader.read(plan.part(), subsampling));
-        share.keep(result.length);
-        return new Attempt.Done(new ImageResult.Changed(result, share::close));
+        reservation.keep(result.length);
+        return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
     }
 
     private static BufferedImage resized(BufferedImage decoded, ResizePlan plan) {
-        BufferedImage picture = ImageEncoder.withIntegers(decoded);
-        if (picture.getWidth() == plan.width() && picture.getHeight() == plan.height()) return picture;
-        return new ResampleOp(plan.width(), plan.height(), ResampleOp.FILTER_LANCZOS).filter(picture, null);
+        BufferedImage image = ImageEncoder.toPackedInts(decoded);
+        if (image.getWidth() == plan.width() && image.getHeight() == plan.height()) return image;
+        return new ResampleOp(plan.width(), plan.height(), ResampleOp.FILTER_LANCZOS).filter(image, null);
     }
 
     private Attempt onThread(Callable<Attempt> work) throws InterruptedException {

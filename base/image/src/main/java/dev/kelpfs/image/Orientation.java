@@ -21,13 +21,13 @@ import java.nio.ByteBuffer;
 record Orientation(boolean mirrored, int quarters) {
     static final Orientation UPRIGHT = new Orientation(false, 0);
 
-    static final int UPRIGHT_NUMBER = 1;
+    static final int EXIF_UPRIGHT = 1;
 
     /**
      * Returns the EXIF orientation value of a JPEG, PNG or WebP file, or the upright value if it is missing or
      * unreadable.
      */
-    static int numberIn(byte[] file) {
+    static int readExifValue(byte[] file) {
         try {
             ByteBuffer chunk = ExifChunk.of(file);
             if (chunk.hasRemaining()) {
@@ -39,9 +39,9 @@ record Orientation(boolean mirrored, int quarters) {
                 byte[] exif = segment.data().readAllBytes();
                 if (exif.length > 1) return numberOf(exif);
             }
-            return UPRIGHT_NUMBER;
+            return EXIF_UPRIGHT;
         } catch (IOException | RuntimeException unreadable) {
-            return UPRIGHT_NUMBER;
+            return EXIF_UPRIGHT;
         }
     }
 
@@ -50,7 +50,7 @@ record Orientation(boolean mirrored, int quarters) {
         int start = exif[0] == 0 ? 1 : 0;
         Directory directory = new TIFFReader().read(new ByteArrayImageInputStream(exif, start, exif.length - start));
         Entry entry = directory.getEntryById(TIFF.TAG_ORIENTATION);
-        return entry != null && entry.getValue() instanceof Number number ? number.intValue() : UPRIGHT_NUMBER;
+        return entry != null && entry.getValue() instanceof Number number ? number.intValue() : EXIF_UPRIGHT;
     }
 
     static Orientation of(int exifNumber) {
@@ -67,7 +67,7 @@ record Orientation(boolean mirrored, int quarters) {
     }
 
     /** Returns whether width and height are swapped when the image is displayed. */
-    boolean isOnSide() {
+    boolean isSideways() {
         return quarters % 2 == 1;
     }
 
@@ -80,26 +80,26 @@ record Orientation(boolean mirrored, int quarters) {
      * @param height the stored image's height
      */
     ResizePlan stored(ResizePlan plan, int width, int height) {
-        ResizePlan.Part seen = plan.part();
-        int right = seen.left() + seen.width();
-        int bottom = seen.top() + seen.height();
+        ResizePlan.Part displayed = plan.part();
+        int right = displayed.left() + displayed.width();
+        int bottom = displayed.top() + displayed.height();
         int left = switch (quarters) {
-            case 1 -> seen.top();
+            case 1 -> displayed.top();
             case 2 -> width - right;
             case 3 -> width - bottom;
-            default -> seen.left();
+            default -> displayed.left();
         };
         int top = switch (quarters) {
             case 1 -> height - right;
             case 2 -> height - bottom;
-            case 3 -> seen.left();
-            default -> seen.top();
+            case 3 -> displayed.left();
+            default -> displayed.top();
         };
-        int partWidth = isOnSide() ? seen.height() : seen.width();
-        int partHeight = isOnSide() ? seen.width() : seen.height();
+        int partWidth = isSideways() ? displayed.height() : displayed.width();
+        int partHeight = isSideways() ? displayed.width() : displayed.height();
         if (mirrored) left = width - left - partWidth;
         var part = new ResizePlan.Part(left, top, partWidth, partHeight);
-        return isOnSide() ? new ResizePlan(part, plan.height(), plan.width()) : new ResizePlan(part, plan.width(), plan.height());
+        return isSideways() ? new ResizePlan(part, plan.height(), plan.width()) : new ResizePlan(part, plan.width(), plan.height());
     }
 
     /**
@@ -111,20 +111,20 @@ record Orientation(boolean mirrored, int quarters) {
         int width = rotated.getWidth();
         int height = rotated.getHeight();
         if (equals(UPRIGHT)) return rotated;
-        BufferedImage turned = new BufferedImage(isOnSide() ? height : width, isOnSide() ? width : height, rotated.getType());
+        BufferedImage result = new BufferedImage(isSideways() ? height : width, isSideways() ? width : height, rotated.getType());
         int[] row = new int[width];
         for (int y = 0; y < height; y++) {
             rotated.getRGB(0, y, width, 1, row, 0, width);
             for (int column = 0; column < width; column++) {
                 int x = mirrored ? width - 1 - column : column;
                 switch (quarters) {
-                    case 1 -> turned.setRGB(height - 1 - y, x, row[column]);
-                    case 2 -> turned.setRGB(width - 1 - x, height - 1 - y, row[column]);
-                    case 3 -> turned.setRGB(y, width - 1 - x, row[column]);
-                    default -> turned.setRGB(x, y, row[column]);
+                    case 1 -> result.setRGB(height - 1 - y, x, row[column]);
+                    case 2 -> result.setRGB(width - 1 - x, height - 1 - y, row[column]);
+                    case 3 -> result.setRGB(y, width - 1 - x, row[column]);
+                    default -> result.setRGB(x, y, row[column]);
                 }
             }
         }
-        return turned;
+        return result;
     }
 }

@@ -22,14 +22,14 @@ record ResizePlan(Part part, int width, int height) {
      * exceeds the image is ignored. An image is only resized if it exceeds a requested dimension.
      */
     static Optional<ResizePlan> of(ResizeRequest request, ImageFormat format, int width, int height) {
-        boolean cut = request.hasCrop() && format.supportsCrop() && request.right() <= width && request.bottom() <= height;
-        Part part = cut
+        boolean crops = request.hasCrop() && format.supportsCrop() && request.right() <= width && request.bottom() <= height;
+        Part part = crops
                 ? new Part(request.left(), request.top(), request.right() - request.left(), request.bottom() - request.top())
                 : new Part(0, 0, width, height);
         boolean resized = (request.width() > 0 && part.width > request.width())
                 || (request.height() > 0 && part.height > request.height());
         if (resized) return Optional.of(resized(request, part));
-        return cut ? Optional.of(new ResizePlan(part, part.width, part.height)) : Optional.empty();
+        return crops ? Optional.of(new ResizePlan(part, part.width, part.height)) : Optional.empty();
     }
 
     long pixels() {
@@ -43,10 +43,10 @@ record ResizePlan(Part part, int width, int height) {
         if (height == 0) return new ResizePlan(part, width, side(part.height, width, part.width));
         return switch (request.mode()) {
             case FIT -> fitted(part, width, height);
-            case FILL -> new ResizePlan(middle(part, width, height), width, height);
+            case FILL -> new ResizePlan(centered(part, width, height), width, height);
             case EXACT -> {
                 boolean thumbnail = width == height && part.width != part.height;
-                yield new ResizePlan(thumbnail ? middle(part, width, height) : part, width, height);
+                yield new ResizePlan(thumbnail ? centered(part, width, height) : part, width, height);
             }
         };
     }
@@ -59,7 +59,7 @@ record ResizePlan(Part part, int width, int height) {
     }
 
     /** Returns the largest centered region with the aspect ratio of the given size. */
-    private static Part middle(Part part, int width, int height) {
+    private static Part centered(Part part, int width, int height) {
         boolean wide = (long) part.width * height > (long) width * part.height;
         if (wide) {
             int taken = side(width, part.height, height);

@@ -61,7 +61,7 @@ public record ResizeRequest(int left, int top, int right, int bottom, int width,
         if (text.isEmpty()) return 0;
         try {
             return Integer.parseInt(text);
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             return 0;
         }
     }

@@ -13,70 +13,70 @@ import org.junit.jupiter.api.Test;
 class ImageMemoryTest {
     private final ImageMemory memory = new ImageMemory(1000);
 
-    private Optional<ImageMemory.Share> now(long bytes) throws InterruptedException {
+    private Optional<ImageMemory.Reservation> tryAcquire(long bytes) throws InterruptedException {
         return memory.acquire(bytes, Duration.ZERO, () -> false);
     }
 
-    private CompletableFuture<Optional<ImageMemory.Share>> later(long bytes, AtomicBoolean left)
+    private CompletableFuture<Optional<ImageMemory.Reservation>> acquireAsync(long bytes, AtomicBoolean disconnected)
             throws InterruptedException {
         int before = memory.waiting();
-        CompletableFuture<Optional<ImageMemory.Share>> share = new CompletableFuture<>();
+        CompletableFuture<Optional<ImageMemory.Reservation>> share = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
-                share.complete(memory.acquire(bytes, Await.LONGEST, left::get));
+                share.complete(memory.acquire(bytes, Await.MAX_TIMEOUT, disconnected::get));
             } catch (InterruptedException interrupted) {
                 share.completeExceptionally(interrupted);
             }
         });
-        Await.until("the request is waiting", Await.LONGEST, () -> memory.waiting() > before);
+        Await.until("the request is waiting", Await.MAX_TIMEOUT, () -> memory.waiting() > before);
         return share;
     }
 
-    private static ImageMemory.Share granted(CompletableFuture<Optional<ImageMemory.Share>> share) throws Exception {
+    private static ImageMemory.Reservation granted(CompletableFuture<Optional<ImageMemory.Reservation>> share) throws Exception {
         return share.get(60, TimeUnit.SECONDS).orElseThrow();
     }
 
     @Test
-    void aRequestThatWaitsForProcessingIsNotOvertaken() throws Exception {
-        ImageMemory.Share first = now(600).orElseThrow();
-        var large = later(900, new AtomicBoolean());
-        assertThat(now(100)).as("would fit, but arrived later").isEmpty();
+    void requestWaitingOnProcessingIsNotOvertaken() throws Exception {
+        ImageMemory.Reservation first = tryAcquire(600).orElseThrow();
+        var large = acquireAsync(900, new AtomicBoolean());
+        assertThat(tryAcquire(100)).as("would fit, but arrived later").isEmpty();
         first.close();
         granted(large).close();
-        assertThat(now(1000)).isPresent();
+        assertThat(tryAcquire(1000)).isPresent();
     }
 
     @Test
-    void aRequestThatWaitsForSlowClientsIsOvertaken() throws Exception {
-        ImageMemory.Share first = now(600).orElseThrow();
+    void requestWaitingOnSlowClientsIsOvertaken() throws Exception {
+        ImageMemory.Reservation first = tryAcquire(600).orElseThrow();
         first.keep(200);
-        var large = later(900, new AtomicBoolean());
-        now(800).orElseThrow().close();
+        var large = acquireAsync(900, new AtomicBoolean());
+        tryAcquire(800).orElseThrow().close();
         assertThat(large).isNotDone();
         first.close();
         granted(large).close();
     }
 
     @Test
-    void sharesGrowOnlyIntoWhatIsFree() throws Exception {
-        ImageMemory.Share first = now(600).orElseThrow();
-        ImageMemory.Share second = now(300).orElseThrow();
+    void reservationGrowsOnlyIntoFreeMemory() throws Exception {
+        ImageMemory.Reservation first = tryAcquire(600).orElseThrow();
+        ImageMemory.Reservation second = tryAcquire(300).orElseThrow();
         assertThat(second.resize(401)).isFalse();
         assertThat(second.resize(400)).isTrue();
         first.close();
         first.close();
-        assertThat(now(601)).isEmpty();
-        assertThat(now(600)).isPresent();
+        assertThat(tryAcquire(601)).isEmpty();
+        assertThat(tryAcquire(600)).isPresent();
     }
 
     @Test
-    void aRequestWhoseClientLeftWaitsNoLonger() throws Exception {
-        ImageMemory.Share all = now(1000).orElseThrow();
-        AtomicBoolean left = new AtomicBoolean();
-        var share = later(10, left);
-        left.set(true);
+    void stopsWaitingWhenClientDisconnects() throws Exception {
+        ImageMemory.Reservation all = tryAcquire(1000).orElseThrow();
+        AtomicBoolean disconnected = new AtomicBoolean();
+        var share = acquireAsync(10, disconnected);
+        disconnected.set(true);
         assertThat(share.get(60, TimeUnit.SECONDS)).isEmpty();
         all.close();
-        assertThat(now(1000)).isPresent();
+        assertThat(tryAcquire(1000)).isPresent();
     }
 }

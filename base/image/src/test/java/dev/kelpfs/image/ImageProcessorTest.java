@@ -37,12 +37,12 @@ class ImageProcessorTest {
     private final long memoryBytes = photo.length + WIDTH * HEIGHT * 8L + (300 << 10);
 
     private static byte[] noise() {
-        BufferedImage picture = new BufferedImage(WIDTH, HEIGHT, BufferedImage.TYPE_INT_RGB);
+        BufferedImage image = new BufferedImage(WIDTH, HEIGHT, BufferedImage.TYPE_INT_RGB);
         Random random = new Random(7);
-        for (int i = 0; i < WIDTH * HEIGHT; i++) picture.setRGB(i % WIDTH, i / WIDTH, random.nextInt());
+        for (int i = 0; i < WIDTH * HEIGHT; i++) image.setRGB(i % WIDTH, i / WIDTH, random.nextInt());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            ImageIO.write(picture, "png", out);
+            ImageIO.write(image, "png", out);
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -54,50 +54,50 @@ class ImageProcessorTest {
     }
 
     @Test
-    void fiftyRequestsAtOnceStayWithinTheMemory() throws Exception {
+    void concurrentRequestsStayWithinMemoryLimit() throws Exception {
         AtomicInteger held = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger peak = new AtomicInteger();
         ImageSource counted = new ImageSource(photo.length, () -> {
-            most.accumulateAndGet(held.incrementAndGet(), Math::max);
+            peak.accumulateAndGet(held.incrementAndGet(), Math::max);
             return photo.clone();
         }, () -> false);
-        try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.LONGEST);
+        try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.MAX_TIMEOUT);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<ImageResult>> answers = new ArrayList<>();
+            List<Future<ImageResult>> futures = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
-                answers.add(clients.submit(() -> {
+                futures.add(clients.submit(() -> {
                     ImageResult outcome = processor.transform(counted, ImageFormat.PNG, SMALL);
                     held.decrementAndGet();
                     if (outcome instanceof ImageResult.Changed changed) changed.onClose().run();
                     return outcome;
                 }));
             }
-            for (Future<ImageResult> answer : answers) {
-                assertThat(answer.get(60, TimeUnit.SECONDS)).isInstanceOf(ImageResult.Changed.class);
+            for (Future<ImageResult> result : futures) {
+                assertThat(result.get(60, TimeUnit.SECONDS)).isInstanceOf(ImageResult.Changed.class);
             }
         }
-        assertThat((long) most.get() * photo.length).as("files on the heap").isLessThanOrEqualTo(memoryBytes);
+        assertThat((long) peak.get() * photo.length).as("files on the heap").isLessThanOrEqualTo(memoryBytes);
     }
 
     @Test
-    void aResultCountsAsMemoryUntilItIsSent() throws Exception {
-        long room = 2 * memoryBytes;
-        try (ImageProcessor processor = new ImageProcessor(room, Duration.ofMillis(50))) {
-            List<ImageResult.Changed> made = new ArrayList<>();
+    void resultHoldsMemoryUntilSent() throws Exception {
+        long capacity = 2 * memoryBytes;
+        try (ImageProcessor processor = new ImageProcessor(capacity, Duration.ofMillis(50))) {
+            List<ImageResult.Changed> results = new ArrayList<>();
             ImageResult last = processor.transform(file(), ImageFormat.PNG, HALF);
             while (last instanceof ImageResult.Changed changed) {
-                made.add(changed);
-                assertThat(made.stream().mapToLong(one -> one.bytes().length).sum()).isLessThan(room);
+                results.add(changed);
+                assertThat(results.stream().mapToLong(one -> one.bytes().length).sum()).isLessThan(capacity);
                 last = processor.transform(file(), ImageFormat.PNG, HALF);
             }
             assertThat(last).isInstanceOf(ImageResult.Busy.class);
-            made.forEach(one -> one.onClose().run());
+            results.forEach(one -> one.onClose().run());
             assertThat(processor.transform(file(), ImageFormat.PNG, HALF)).isInstanceOf(ImageResult.Changed.class);
         }
     }
 
     @Test
-    void theStartOfAFileTellsItsOrientation() {
+    void readsOrientationFromJpegHeader() {
         byte[] start = {(byte) 0xff, (byte) 0xd8, (byte) 0xff, (byte) 0xdb, 0, 100, 1, 2, 3};
         assertThat(ImageProcessor.isRotated(withOrientation(start, 6))).isTrue();
         assertThat(ImageProcessor.isRotated(withOrientation(start, 1))).isFalse();
@@ -119,19 +119,19 @@ class ImageProcessorTest {
     }
 
     @Test
-    void pngAndWebpTellTheirOrientationInAChunk() {
+    void readsOrientationFromPngAndWebpChunks() {
         byte[] png = ByteBuffer.allocate(100).putLong(0x89504e470d0a1a0aL).putInt(3).put("tEXt".getBytes(StandardCharsets.US_ASCII))
                 .put(new byte[7]).putInt(26).put("eXIf".getBytes(StandardCharsets.US_ASCII)).put(exif(6)).array();
-        assertThat(Orientation.numberIn(png)).isEqualTo(6);
+        assertThat(Orientation.readExifValue(png)).isEqualTo(6);
         byte[] webp = ByteBuffer.allocate(100).order(ByteOrder.LITTLE_ENDIAN).put("RIFF".getBytes(StandardCharsets.US_ASCII)).putInt(92)
                 .put("WEBPVP8X".getBytes(StandardCharsets.US_ASCII)).putInt(9).put(new byte[10])
                 .put("EXIF".getBytes(StandardCharsets.US_ASCII)).putInt(26).put(exif(8)).array();
-        assertThat(Orientation.numberIn(webp)).isEqualTo(8);
-        assertThat(Orientation.numberIn(Arrays.copyOf(webp, 50))).as("truncated").isEqualTo(1);
+        assertThat(Orientation.readExifValue(webp)).isEqualTo(8);
+        assertThat(Orientation.readExifValue(Arrays.copyOf(webp, 50))).as("truncated").isEqualTo(1);
     }
 
     @Test
-    void theQueueIsBounded() throws Exception {
+    void boundsQueue() throws Exception {
         CountDownLatch slowDisk = new CountDownLatch(1);
         Set<Thread> waiting = ConcurrentHashMap.newKeySet();
         ImageSource slow = new ImageSource(photo.length, () -> {
@@ -141,12 +141,12 @@ class ImageProcessorTest {
             waiting.add(Thread.currentThread());
             return false;
         });
-        try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.LONGEST);
+        try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.MAX_TIMEOUT);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < ImageProcessor.MAX_REQUESTS; i++) {
                 clients.submit(() -> processor.transform(slow, ImageFormat.PNG, SMALL));
             }
-            Await.until("all but the first request are waiting", Await.LONGEST, () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
+            Await.until("all but the first request are waiting", Await.MAX_TIMEOUT, () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
             assertThat(processor.transform(file(), ImageFormat.PNG, SMALL)).isInstanceOf(ImageResult.Busy.class);
             clients.shutdownNow();
             slowDisk.countDown();

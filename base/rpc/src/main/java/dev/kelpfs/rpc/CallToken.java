@@ -37,9 +37,9 @@ public final class CallToken {
                 if (token.isEmpty()) return call;
                 return new SimpleForwardingClientCall<Q, A>(call) {
                     @Override
-                    public void start(Listener<A> answers, Metadata headers) {
+                    public void start(Listener<A> listener, Metadata headers) {
                         headers.put(HEADER, SCHEME + token);
-                        super.start(answers, headers);
+                        super.start(listener, headers);
                     }
                 };
             }

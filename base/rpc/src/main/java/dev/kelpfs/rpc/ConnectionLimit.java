@@ -1,6 +1,6 @@
 package dev.kelpfs.rpc;
 
-import dev.kelpfs.core.ConnectionPlaces;
+import dev.kelpfs.core.ConnectionSlots;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -32,16 +32,16 @@ import org.slf4j.LoggerFactory;
 final class ConnectionLimit extends ChannelInboundHandlerAdapter implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
     /** Maximum number of excess connections kept open concurrently to receive an error. */
-    private static final int MOST_ANSWERED = 100;
-    private static final int ANSWER_SECONDS = 5;
+    private static final int MAX_EXCESS_CONNECTIONS = 100;
+    private static final int CLOSE_DELAY_SECONDS = 5;
     private static final String REASON = "this server has reached its per-address or total connection limit;" + " close some connections or try again later";
 
-    private final ConnectionPlaces places;
+    private final ConnectionSlots slots;
     private final Set<SocketAddress> aboveLimit = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isReported = new AtomicBoolean();
 
-    ConnectionLimit(ConnectionPlaces places) {
-        this.places = places;
+    ConnectionLimit(ConnectionSlots slots) {
+        this.slots = slots;
     }
 
     /** Returns a factory for listening channels whose connections count against the limit. */
@@ -64,23 +64,23 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
         if (!(connection.remoteAddress() instanceof InetSocketAddress peer)) {
             // Already closed.
             connection.unsafe().closeForcibly();
-        } else if (places.take(peer.getAddress())) {
-            connection.closeFuture().addListener(closed -> places.give(peer.getAddress()));
+        } else if (slots.tryAcquire(peer.getAddress())) {
+            connection.closeFuture().addListener(closed -> slots.release(peer.getAddress()));
             context.fireChannelRead(accepted);
         } else {
             report(context, peer);
-            answer(context, connection, peer);
+            reject(context, connection, peer);
         }
     }
 
-    private void answer(ChannelHandlerContext context, Channel connection, InetSocketAddress peer) {
-        if (aboveLimit.size() >= MOST_ANSWERED) {
+    private void reject(ChannelHandlerContext context, Channel connection, InetSocketAddress peer) {
+        if (aboveLimit.size() >= MAX_EXCESS_CONNECTIONS) {
             connection.unsafe().closeForcibly();
             return;
         }
         aboveLimit.add(peer);
         connection.closeFuture().addListener(closed -> aboveLimit.remove(peer));
-        context.executor().schedule(() -> connection.close(), ANSWER_SECONDS, TimeUnit.SECONDS);
+        context.executor().schedule(() -> connection.close(), CLOSE_DELAY_SECONDS, TimeUnit.SECONDS);
         context.fireChannelRead(connection);
     }
 

@@ -5,19 +5,19 @@ import io.grpc.Status;
 /** Formats a call status as one human-readable line. The status's own text would include the cause's stack trace. */
 public final class GrpcStatusText {
     /** The generic description that the transport uses when it has no specific reason. */
-    private static final String NOTHING = "io exception";
+    private static final String GENERIC_DESCRIPTION = "io exception";
 
     private GrpcStatusText() {}
 
     /** Returns a single line with the status code, the peer's message, and the cause of a connection failure. */
     public static String of(Status status) {
         StringBuilder line = new StringBuilder(status.getCode().toString());
-        String said = status.getDescription();
-        if (said != null && !said.equalsIgnoreCase(NOTHING)) line.append(": ").append(firstLine(said));
+        String description = status.getDescription();
+        if (description != null && !description.equalsIgnoreCase(GENERIC_DESCRIPTION)) line.append(": ").append(firstLine(description));
         if (ConnectFailures.isRefused(status)) return line.append(": connection refused").toString();
         Throwable cause = status.getCause();
         String reason = cause == null ? null : cause.getMessage();
-        if (reason != null && (said == null || !said.contains(reason))) line.append(": ").append(firstLine(reason));
+        if (reason != null && (description == null || !description.contains(reason))) line.append(": ").append(firstLine(reason));
         return line.toString();
     }
 

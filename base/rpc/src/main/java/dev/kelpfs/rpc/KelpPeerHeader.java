@@ -57,7 +57,7 @@ public final class KelpPeerHeader {
     }
 
     /** Returns whether the current call comes from a Kelp process. */
-    public static boolean isCalling() {
+    public static boolean isKelpCaller() {
         return Boolean.TRUE.equals(IS_KELP.get());
     }
 

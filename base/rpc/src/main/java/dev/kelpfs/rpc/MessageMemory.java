@@ -31,21 +31,21 @@ final class MessageMemory {
         return capacity;
     }
 
-    boolean take(long bytes) {
+    boolean tryAcquire(long bytes) {
         if (used.addAndGet(bytes) <= capacity) return true;
         used.addAndGet(-bytes);
         return false;
     }
 
-    void give(long bytes) {
+    void release(long bytes) {
         used.addAndGet(-bytes);
     }
 
-    void begins(ReceivedMessages call) {
+    void startTracking(ReceivedMessages call) {
         arriving.add(call);
     }
 
-    void ends(ReceivedMessages call) {
+    void stopTracking(ReceivedMessages call) {
         arriving.remove(call);
     }
 

@@ -20,15 +20,15 @@ final class ObjectWeight {
     /** Cost of an unknown field, which is stored in separate objects. */
     private static final int UNKNOWN_BYTES = 128;
     /** Maximum nesting depth; the parser rejects deeper messages. */
-    private static final int DEEPEST = 101;
+    private static final int MAX_DEPTH = 101;
     private static final int NUMBER_BITS = 64;
 
     /** The meaning of the next varint. */
     private enum Next { TAG, LENGTH, VALUE }
 
-    private final Descriptor[] types = new Descriptor[DEEPEST];
+    private final Descriptor[] types = new Descriptor[MAX_DEPTH];
     /** End offset of the message at each depth. */
-    private final long[] ends = new long[DEEPEST];
+    private final long[] ends = new long[MAX_DEPTH];
     private int depth;
     private long position;
     private long skipped;
@@ -93,10 +93,10 @@ final class ObjectWeight {
 
     private void begin(int tag) {
         FieldDescriptor known = types[depth].findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-        int form = WireFormat.getTagWireType(tag);
-        field = known != null && hasForm(known, form) ? known : null;
+        int wireType = WireFormat.getTagWireType(tag);
+        field = known != null && acceptsWireType(known, wireType) ? known : null;
         weight += field == null ? UNKNOWN_BYTES : NUMBER_BYTES;
-        switch (form) {
+        switch (wireType) {
             case WireFormat.WIRETYPE_VARINT -> next = Next.VALUE;
             case WireFormat.WIRETYPE_FIXED64 -> skipped = Long.BYTES;
             case WireFormat.WIRETYPE_FIXED32 -> skipped = Integer.BYTES;
@@ -106,12 +106,12 @@ final class ObjectWeight {
     }
 
     /** Returns whether the parser accepts this wire type for the field; otherwise it is kept as an unknown field. */
-    private static boolean hasForm(FieldDescriptor field, int form) {
-        return form == field.getLiteType().getWireType() || (field.isPackable() && form == WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    private static boolean acceptsWireType(FieldDescriptor field, int wireType) {
+        return wireType == field.getLiteType().getWireType() || (field.isPackable() && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED);
     }
 
     private void content(long length) {
-        if (field != null && field.getJavaType() == JavaType.MESSAGE && depth + 1 < DEEPEST) {
+        if (field != null && field.getJavaType() == JavaType.MESSAGE && depth + 1 < MAX_DEPTH) {
             depth++;
             types[depth] = field.getMessageType();
             ends[depth] = position + length;

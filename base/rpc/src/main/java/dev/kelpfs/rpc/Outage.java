@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Outage {
     /** After this long without an attempt, the outage can no longer be assumed to have been continuous. */
-    private static final Duration FORGOTTEN = Duration.ofSeconds(30);
+    private static final Duration RESET_AFTER = Duration.ofSeconds(30);
 
     private record Period(long startNanos, long latestNanos) {}
 
@@ -36,10 +36,10 @@ public final class Outage {
      *
      * @return the duration of the outage so far
      */
-    public synchronized Duration lasts() {
+    public synchronized Duration recordFailure() {
         long now = ticker.nanos();
         Period known = period;
-        long start = known == null || now - known.latestNanos > FORGOTTEN.toNanos() ? now : known.startNanos;
+        long start = known == null || now - known.latestNanos > RESET_AFTER.toNanos() ? now : known.startNanos;
         period = new Period(start, now);
         return Duration.ofNanos(now - start);
     }

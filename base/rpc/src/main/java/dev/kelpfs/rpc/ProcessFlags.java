@@ -32,7 +32,7 @@ public record ProcessFlags(String process, String version, String command, List<
     /**
      * The value of one flag.
      *
-     * @param defaultValue the flag's default
+     * @param usual the flag's default
      * @param origin a human-readable description of where the value came from
      */
     public record Value(String name, String value, String usual, String origin) {
@@ -43,7 +43,7 @@ public record ProcessFlags(String process, String version, String command, List<
 
     /** Returns the gRPC service that reports the flags. */
     public ServerServiceDefinition service() {
-        return METHOD.answeredBy(this::text);
+        return METHOD.bind(this::text);
     }
 
     /**
@@ -52,8 +52,8 @@ public record ProcessFlags(String process, String version, String command, List<
      * @throws io.grpc.StatusRuntimeException if the call times out, or the peer is a SeaweedFS server
      * @throws IllegalArgumentException if the response cannot be parsed
      */
-    public static ProcessFlags ask(ManagedChannel server, Duration longest) {
-        return parse(METHOD.ask(server, longest));
+    public static ProcessFlags fetch(ManagedChannel server, Duration timeout) {
+        return parse(METHOD.call(server, timeout));
     }
 
     private String text() {

@@ -18,15 +18,15 @@ final class ReceivedMessages extends ServerStreamTracer {
     private static final int MEBIBYTE = 1 << 20;
 
     /** Aborts the call. */
-    interface Refusal {
-        void refuse(Status reason);
+    interface Rejector {
+        void reject(Status reason);
     }
 
     private final MessageMemory memory;
     private final String method;
     private final int maxBytes;
     /** True if the client sends a single message. If a second one arrives anyway, both are held until the call ends. */
-    private volatile boolean hasOne;
+    private volatile boolean isSingleMessage;
 
     // State of the current message.
     @GuardedBy("this")
@@ -34,16 +34,16 @@ final class ReceivedMessages extends ServerStreamTracer {
     @GuardedBy("this")
     private long plainBytes;
     @GuardedBy("this")
-    private long taken;
+    private long heldBytes;
     @GuardedBy("this")
     private boolean isArriving;
     @GuardedBy("this")
     private int checks;
 
     @GuardedBy("this")
-    private @Nullable Status refused;
+    private @Nullable Status rejection;
     @GuardedBy("this")
-    private @Nullable Refusal call;
+    private @Nullable Rejector call;
 
     private ReceivedMessages(MessageMemory memory, String method, int maxBytes) {
         this.memory = memory;
@@ -76,23 +76,23 @@ final class ReceivedMessages extends ServerStreamTracer {
     }
 
     /** Registers the callback that rejects the call, invoking it immediately if the call has already been rejected. */
-    void refuseBy(Refusal refusal) {
+    void setRejector(Rejector rejector) {
         Status early;
         synchronized (this) {
-            call = refusal;
-            early = refused;
+            call = rejector;
+            early = rejection;
         }
-        if (early != null) refusal.refuse(early);
+        if (early != null) rejector.reject(early);
     }
 
     @Override
     public void serverCallStarted(ServerCallInfo<?, ?> call) {
-        hasOne = call.getMethodDescriptor().getType().clientSendsOneMessage();
+        isSingleMessage = call.getMethodDescriptor().getType().clientSendsOneMessage();
     }
 
     @Override
     public void inboundMessage(int number) {
-        if (!hasOne || number == 0) release();
+        if (!isSingleMessage || number == 0) release();
     }
 
     @Override
@@ -101,12 +101,12 @@ final class ReceivedMessages extends ServerStreamTracer {
         synchronized (this) {
             wireBytes += bytes;
             reason = grow(wireBytes);
-            if (!isArriving && taken > 0) {
+            if (!isArriving && heldBytes > 0) {
                 isArriving = true;
-                memory.begins(this);
+                memory.startTracking(this);
             }
         }
-        if (reason != null) refuse(reason);
+        if (reason != null) reject(reason);
     }
 
     /** Accounts for a compressed message as it is inflated; throwing aborts the read. */
@@ -118,7 +118,7 @@ final class ReceivedMessages extends ServerStreamTracer {
             reason = grow(plainBytes);
         }
         if (reason == null) return;
-        refuse(reason);
+        reject(reason);
         throw reason.asRuntimeException();
     }
 
@@ -130,15 +130,15 @@ final class ReceivedMessages extends ServerStreamTracer {
     void inboundObjects(long bytes) {
         Status reason;
         synchronized (this) {
-            reason = refused == null ? hold(bytes) : refused;
+            reason = rejection == null ? hold(bytes) : rejection;
         }
         if (reason == null) return;
-        refuse(reason);
+        reject(reason);
         throw reason.asRuntimeException();
     }
 
-    synchronized boolean isRefused() {
-        return refused != null;
+    synchronized boolean isRejected() {
+        return rejection != null;
     }
 
     @Override
@@ -152,7 +152,7 @@ final class ReceivedMessages extends ServerStreamTracer {
     private void arrived() {
         if (!isArriving) return;
         isArriving = false;
-        memory.ends(this);
+        memory.stopTracking(this);
     }
 
     @Override
@@ -162,18 +162,18 @@ final class ReceivedMessages extends ServerStreamTracer {
 
     @GuardedBy("this")
     private @Nullable Status grow(long bytes) {
-        if (refused != null) return refused;
+        if (rejection != null) return rejection;
         return bytes > maxBytes ? exhausted("message exceeds the limit of " + maxBytes / MEBIBYTE + " MiB") : hold(bytes);
     }
 
     @GuardedBy("this")
     private @Nullable Status hold(long bytes) {
-        long missing = bytes - MessageMemory.FREE_BYTES - taken;
+        long missing = bytes - MessageMemory.FREE_BYTES - heldBytes;
         if (missing <= 0) return null;
-        if (!memory.take(missing)) {
+        if (!memory.tryAcquire(missing)) {
             return exhausted("the shared message memory of " + memory.capacity() / MEBIBYTE + " MiB, a quarter of the server's heap (-Xmx), is exhausted; try again or send smaller messages");
         }
-        taken += missing;
+        heldBytes += missing;
         return null;
     }
 
@@ -186,26 +186,26 @@ final class ReceivedMessages extends ServerStreamTracer {
             if (!isArriving) return;
             checks++;
             long seconds = (long) checks * RpcLimits.SLOW_MESSAGE_CHECK_SECONDS - RpcLimits.SLOW_MESSAGE_GRACE_SECONDS;
-            if (wireBytes >= seconds * RpcLimits.SLOWEST_MESSAGE_BYTES_PER_SECOND) return;
+            if (wireBytes >= seconds * RpcLimits.MIN_MESSAGE_BYTES_PER_SECOND) return;
         }
-        refuse(exhausted("message arrived too slowly; large messages must be sent at " + RpcLimits.SLOWEST_MESSAGE_BYTES_PER_SECOND / 1024 + " KiB/s or more"));
+        reject(exhausted("message arrived too slowly; large messages must be sent at " + RpcLimits.MIN_MESSAGE_BYTES_PER_SECOND / 1024 + " KiB/s or more"));
     }
 
-    private void refuse(Status reason) {
-        Refusal way;
+    private void reject(Status reason) {
+        Rejector callback;
         synchronized (this) {
-            if (refused != null) return;
-            refused = reason;
-            way = call;
+            if (rejection != null) return;
+            rejection = reason;
+            callback = call;
         }
         release();
-        if (way != null) way.refuse(reason);
+        if (callback != null) callback.reject(reason);
     }
 
     private synchronized void release() {
         arrived();
-        if (taken > 0) memory.give(taken);
-        taken = 0;
+        if (heldBytes > 0) memory.release(heldBytes);
+        heldBytes = 0;
         wireBytes = 0;
         plainBytes = 0;
         checks = 0;

@@ -4,11 +4,11 @@ package dev.kelpfs.rpc;
 final class RpcLimits {
     static final int MAX_MESSAGE_BYTES = 1 << 30;
     /** The message memory budget is the heap size divided by this. */
-    static final int MESSAGES_SHARE_OF_HEAP = 4;
+    static final int MESSAGE_HEAP_DIVISOR = 4;
     static final int SLOW_MESSAGE_CHECK_SECONDS = 10;
     static final int SLOW_MESSAGE_GRACE_SECONDS = 30;
     /** Minimum average rate after the grace period. */
-    static final int SLOWEST_MESSAGE_BYTES_PER_SECOND = 256 << 10;
+    static final int MIN_MESSAGE_BYTES_PER_SECOND = 256 << 10;
     /** Maximum size of headers sent from servers to clients. */
     static final int MAX_HEADER_BYTES = 8 << 20;
     /** Maximum size of headers sent by clients, which may be untrusted. */
@@ -24,7 +24,7 @@ final class RpcLimits {
     static final int MAX_STREAMS_PER_CONNECTION = 1000;
     static final int FLOW_CONTROL_WINDOW_BYTES = 16 << 20;
     /** Idle timeout for connections without calls; clients reconnect automatically. */
-    static final int UNUSED_CONNECTION_MINUTES = 40;
+    static final int IDLE_CONNECTION_MINUTES = 40;
     static final int KEEP_ALIVE_AFTER_IDLE_SECONDS = 60;
     /**
      * Keepalive interval for clients awaiting a response: a hung server is detected after 45 s, however long the call

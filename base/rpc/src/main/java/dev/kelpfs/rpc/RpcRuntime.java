@@ -55,7 +55,7 @@ public final class RpcRuntime implements AutoCloseable {
      *     task
      */
     public static RpcRuntime start(int loopThreads, Executor handlers) {
-        return start(loopThreads, handlers, Runtime.getRuntime().maxMemory() / RpcLimits.MESSAGES_SHARE_OF_HEAP);
+        return start(loopThreads, handlers, Runtime.getRuntime().maxMemory() / RpcLimits.MESSAGE_HEAP_DIVISOR);
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.kelpfs.rpc;
 
-import dev.kelpfs.core.ConnectionPlaces;
+import dev.kelpfs.core.ConnectionSlots;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RpcServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RpcServer.class);
-    private static final Duration STOP_TIME = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final List<Server> servers;
 
@@ -45,7 +45,7 @@ public final class RpcServer implements AutoCloseable {
             throws IOException {
         List<Server> started = new ArrayList<>();
         int port = options.addresses().get(0).getPort();
-        ConnectionLimit connections = new ConnectionLimit(new ConnectionPlaces(options.maxConnections()));
+        ConnectionLimit connections = new ConnectionLimit(new ConnectionSlots(options.maxConnections()));
         try {
             for (InetSocketAddress requested : options.addresses()) {
                 InetSocketAddress address = on(requested, port);
@@ -60,8 +60,8 @@ public final class RpcServer implements AutoCloseable {
                 try {
                     start(server, address);
                     started.add(server);
-                } catch (IOException taken) {
-                    LOG.warn("{}; listening on the other addresses", taken.getMessage());
+                } catch (IOException bindFailure) {
+                    LOG.warn("{}; listening on the other addresses", bindFailure.getMessage());
                 }
             }
         } catch (IOException failed) {
@@ -83,13 +83,13 @@ public final class RpcServer implements AutoCloseable {
     /** Stops accepting calls, waits up to five seconds for in-flight calls, then cancels them. */
     @Override
     public void close() {
-        close(STOP_TIME);
+        close(STOP_TIMEOUT);
     }
 
     /** Like {@link #close()}, but with a shorter grace period. */
-    public void close(Duration atMost) {
+    public void close(Duration timeout) {
         servers.forEach(Server::shutdown);
-        long millis = Math.min(atMost.toMillis(), STOP_TIME.toMillis());
+        long millis = Math.min(timeout.toMillis(), STOP_TIMEOUT.toMillis());
         for (Server server : servers) {
             try {
                 if (server.awaitTermination(millis, TimeUnit.MILLISECONDS)) continue;
@@ -117,7 +117,7 @@ public final class RpcServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(RpcLimits.MAX_STREAMS_PER_CONNECTION)
                 .maxRstFramesPerWindow(RpcLimits.MAX_CANCELLED_CALLS, RpcLimits.CANCELLED_CALLS_SECONDS)
                 .flowControlWindow(RpcLimits.FLOW_CONTROL_WINDOW_BYTES)
-                .maxConnectionIdle(RpcLimits.UNUSED_CONNECTION_MINUTES, TimeUnit.MINUTES)
+                .maxConnectionIdle(RpcLimits.IDLE_CONNECTION_MINUTES, TimeUnit.MINUTES)
                 .keepAliveTime(RpcLimits.KEEP_ALIVE_AFTER_IDLE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(RpcLimits.KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(RpcLimits.MIN_CLIENT_PING_INTERVAL_SECONDS, TimeUnit.SECONDS)
@@ -126,7 +126,7 @@ public final class RpcServer implements AutoCloseable {
                 .intercept(new RequestIdTrailer(requestIds));
         // Interceptors run in reverse order of registration.
         options.interceptor().ifPresent(builder::intercept);
-        builder.intercept(new MessageRefusals());
+        builder.intercept(new MessageRejections());
         builder.intercept(connections);
         builder.intercept(new ErrorCodeTrailer());
         options.tls().map(GrpcCredentials::ofServer).ifPresent(builder::sslContext);

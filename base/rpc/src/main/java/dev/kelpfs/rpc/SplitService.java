@@ -25,14 +25,14 @@ public final class SplitService implements BindableService {
         List<ServerServiceDefinition> bound = new ArrayList<>();
         for (BindableService part : parts) bound.add(part.bindService());
         ServerServiceDefinition first = bound.get(0);
-        ServerServiceDefinition.Builder whole = ServerServiceDefinition.builder(first.getServiceDescriptor());
+        ServerServiceDefinition.Builder combined = ServerServiceDefinition.builder(first.getServiceDescriptor());
         for (MethodDescriptor<?, ?> method : first.getServiceDescriptor().getMethods()) {
             int owner = owner(parts, method);
-            ServerMethodDefinition<?, ?> answer = bound.get(owner).getMethod(method.getFullMethodName());
-            if (answer == null) throw new IllegalArgumentException(parts.get(owner).getClass() + " belongs to a different service");
-            whole.addMethod(answer);
+            ServerMethodDefinition<?, ?> implementation = bound.get(owner).getMethod(method.getFullMethodName());
+            if (implementation == null) throw new IllegalArgumentException(parts.get(owner).getClass() + " belongs to a different service");
+            combined.addMethod(implementation);
         }
-        definition = whole.build();
+        definition = combined.build();
     }
 
     /** Returns the index of the part that implements a method, or 0 if none does. */

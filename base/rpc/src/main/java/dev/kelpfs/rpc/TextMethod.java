@@ -54,9 +54,9 @@ public final class TextMethod {
      *
      * @param response supplies the response; must be fast
      */
-    public ServerServiceDefinition answeredBy(Supplier<String> answer) {
-        return ServerServiceDefinition.builder(service).addMethod(method, ServerCalls.asyncUnaryCall((nothing, observer) -> {
-            observer.onNext(answer.get());
+    public ServerServiceDefinition bind(Supplier<String> response) {
+        return ServerServiceDefinition.builder(service).addMethod(method, ServerCalls.asyncUnaryCall((request, observer) -> {
+            observer.onNext(response.get());
             observer.onCompleted();
         })).build();
     }
@@ -66,8 +66,8 @@ public final class TextMethod {
      *
      * @throws io.grpc.StatusRuntimeException if the call times out or the server does not support the method
      */
-    public String ask(ManagedChannel server, Duration longest) {
+    public String call(ManagedChannel server, Duration timeout) {
         return ClientCalls.blockingUnaryCall(
-                server, method, CallOptions.DEFAULT.withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS), "");
+                server, method, CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS), "");
     }
 }

@@ -49,20 +49,20 @@ public final class UnaryStreamPool<Q, A> {
      *
      * @throws StatusRuntimeException as for a regular call
      */
-    public A call(Channel server, Q request, long longestNanos) {
-        for (int begun = 0; ; ) {
+    public A call(Channel server, Q request, long timeoutNanos) {
+        for (int attempts = 0; ; ) {
             Stream<Q, A> known = idle.pollFirst();
             boolean isNew = known == null || known.server != server;
             if (isNew && known != null) known.close();
             Stream<Q, A> stream = isNew ? new Stream<>(server, method) : known;
-            Optional<A> response = stream.call(request, longestNanos);
+            Optional<A> response = stream.call(request, timeoutNanos);
             if (response.isPresent()) {
                 if (!idle.offerFirst(stream)) stream.close();
                 return response.get();
             }
             // The stream closed before processing the request, as all do on server shutdown. The next one shows whether
             // the server is reachable.
-            if (isNew && (stream.hasFailed() || ++begun == MAX_NEW_STREAMS)) throw stream.end().asRuntimeException();
+            if (isNew && (stream.hasFailed() || ++attempts == MAX_NEW_STREAMS)) throw stream.end().asRuntimeException();
         }
     }
 
@@ -88,7 +88,7 @@ public final class UnaryStreamPool<Q, A> {
          *
          * @return empty if the stream closed without processing the request
          */
-        Optional<A> call(Q request, long longestNanos) {
+        Optional<A> call(Q request, long timeoutNanos) {
             CompletableFuture<Optional<A>> waiting = new CompletableFuture<>();
             synchronized (this) {
                 if (end != null) return Optional.empty();
@@ -96,13 +96,13 @@ public final class UnaryStreamPool<Q, A> {
             }
             try {
                 call.sendMessage(request);
-                return waiting.get(longestNanos, TimeUnit.NANOSECONDS);
+                return waiting.get(timeoutNanos, TimeUnit.NANOSECONDS);
             } catch (ExecutionException ended) {
                 throw (StatusRuntimeException) ended.getCause();
-            } catch (TimeoutException silent) {
-                call.cancel("response timed out", silent);
+            } catch (TimeoutException timeout) {
+                call.cancel("response timed out", timeout);
                 throw Status.DEADLINE_EXCEEDED.withDescription(
-                        "no response after " + TimeUnit.NANOSECONDS.toMillis(longestNanos) + " ms").asRuntimeException();
+                        "no response after " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms").asRuntimeException();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 call.cancel("interrupted", interrupted);

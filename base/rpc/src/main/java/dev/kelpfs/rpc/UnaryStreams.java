@@ -23,7 +23,7 @@ public final class UnaryStreams implements AutoCloseable {
     private final Set<Stream<?, ?>> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
-    private enum State { IDLE, BUSY, OVER }
+    private enum State { IDLE, BUSY, CLOSED }
 
     /** Returns the streaming form of a unary method, in a service whose name has the suffix {@code Streams}. */
     static <Q, A> MethodDescriptor<Q, A> method(MethodDescriptor<Q, A> unary) {
@@ -68,7 +68,7 @@ public final class UnaryStreams implements AutoCloseable {
 
                 @Override
                 public void onError(Throwable failed) {
-                    state.set(State.OVER);
+                    state.set(State.CLOSED);
                     open.remove(Stream.this);
                     responses.onError(failed);
                 }
@@ -83,7 +83,7 @@ public final class UnaryStreams implements AutoCloseable {
 
         /** Closes the stream now if idle, or else after the current response. */
         void end() {
-            if (!state.compareAndSet(State.IDLE, State.OVER)) return;
+            if (!state.compareAndSet(State.IDLE, State.CLOSED)) return;
             open.remove(this);
             responses.onCompleted();
         }

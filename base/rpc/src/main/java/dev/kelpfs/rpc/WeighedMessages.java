@@ -55,10 +55,10 @@ final class WeighedMessages {
             T empty = Objects.requireNonNull(plain.getMessagePrototype());
             ObjectWeight weight = new ObjectWeight(((Message) empty).getDescriptorForType());
             try {
-                boolean isWhole = message instanceof KnownLength;
-                return plain.parse(isWhole ? new WholeWeighed(message, call, weight) : new Weighed(message, call, weight));
+                boolean hasKnownLength = message instanceof KnownLength;
+                return plain.parse(hasKnownLength ? new KnownLengthWeighed(message, call, weight) : new Weighed(message, call, weight));
             } catch (RuntimeException failed) {
-                if (!call.isRefused()) throw failed;
+                if (!call.isRejected()) throw failed;
                 // The caller has already received the error, and the handler gets no further messages.
                 return empty;
             }
@@ -107,8 +107,8 @@ final class WeighedMessages {
     }
 
     /** A variant for messages that are already in memory, which the parser reads in one pass. */
-    private static final class WholeWeighed extends Weighed implements KnownLength {
-        WholeWeighed(InputStream message, ReceivedMessages call, ObjectWeight weight) {
+    private static final class KnownLengthWeighed extends Weighed implements KnownLength {
+        KnownLengthWeighed(InputStream message, ReceivedMessages call, ObjectWeight weight) {
             super(message, call, weight);
         }
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class GrpcStatusTextTest {
     @Test
-    void saysWhyInOneLine() {
+    void summarizesCauseInOneLine() {
         assertThat(GrpcStatusText.of(Status.UNAVAILABLE.withDescription("io exception")
                 .withCause(new IOException(new ConnectException("failed with error(-111): Connection refused")))))
                 .isEqualTo("UNAVAILABLE: connection refused");

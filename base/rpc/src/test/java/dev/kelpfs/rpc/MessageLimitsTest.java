@@ -38,25 +38,25 @@ import org.junit.jupiter.api.Test;
 class MessageLimitsTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int BUDGET = 4 * MEBIBYTE;
-    private static final int MOST_OF_ASSIGN = MEBIBYTE;
+    private static final int MAX_ASSIGN_BYTES = MEBIBYTE;
 
     private final ExecutorService handlers = Executors.newCachedThreadPool();
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers, BUDGET);
     private final RpcChannels channels = new RpcChannels(runtime);
     private final CountDownLatch working = new CountDownLatch(1);
-    private final CountDownLatch mayEnd = new CountDownLatch(1);
+    private final CountDownLatch mayFinish = new CountDownLatch(1);
     private RpcServer server;
 
     @BeforeEach
     void serve() throws IOException {
         RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .withMaxMessageBytes(method -> method.endsWith("/Assign") ? MOST_OF_ASSIGN : RpcLimits.MAX_MESSAGE_BYTES);
+                .withMaxMessageBytes(method -> method.endsWith("/Assign") ? MAX_ASSIGN_BYTES : RpcLimits.MAX_MESSAGE_BYTES);
         server = RpcServer.start(runtime, options, List.of(new SizeService()), () -> "");
     }
 
     @AfterEach
     void stop() {
-        mayEnd.countDown();
+        mayFinish.countDown();
         server.close();
         channels.close();
         runtime.close();
@@ -73,32 +73,32 @@ class MessageLimitsTest {
         return (compression.isEmpty() ? calls() : calls().withCompression(compression)).ping(request).getStartTimeNs();
     }
 
-    private static void assertExhausted(ThrowingCallable call, String why) {
-        assertThatThrownBy(call).isInstanceOfSatisfying(StatusRuntimeException.class, refused -> {
-            assertThat(refused.getStatus().getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
-            assertThat(refused.getStatus().getDescription()).contains(why);
+    private static void assertExhausted(ThrowingCallable call, String reason) {
+        assertThatThrownBy(call).isInstanceOfSatisfying(StatusRuntimeException.class, rejected -> {
+            assertThat(rejected.getStatus().getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
+            assertThat(rejected.getStatus().getDescription()).contains(reason);
         });
     }
 
     @Test
-    void eachMethodHasItsLimit() {
-        AssignRequest fits = AssignRequest.newBuilder().setCollection("x".repeat(MOST_OF_ASSIGN - 100)).build();
-        AssignRequest tooLarge = AssignRequest.newBuilder().setCollection("x".repeat(MOST_OF_ASSIGN)).build();
-        assertThat(calls().assign(fits).getCount()).isEqualTo(MOST_OF_ASSIGN - 100);
+    void enforcesPerMethodLimit() {
+        AssignRequest fits = AssignRequest.newBuilder().setCollection("x".repeat(MAX_ASSIGN_BYTES - 100)).build();
+        AssignRequest tooLarge = AssignRequest.newBuilder().setCollection("x".repeat(MAX_ASSIGN_BYTES)).build();
+        assertThat(calls().assign(fits).getCount()).isEqualTo(MAX_ASSIGN_BYTES - 100);
         assertExhausted(() -> calls().assign(tooLarge), "master_pb.Seaweed/Assign: message exceeds the limit of 1 MiB");
         assertExhausted(() -> calls().withCompression("gzip").assign(tooLarge), "limit of 1 MiB");
         assertThat(ping(2 * MEBIBYTE, "")).as("another method, on the same connection").isEqualTo(2 * MEBIBYTE);
     }
 
     @Test
-    void callsShareTheMemoryAndSmallOnesGoOn() throws Exception {
+    void smallCallsProceedWhenSharedMemoryIsFull() throws Exception {
         CompletableFuture<Long> first = CompletableFuture.supplyAsync(() -> ping(3 * MEBIBYTE + 1, ""), handlers);
         assertThat(working.await(60, TimeUnit.SECONDS)).isTrue();
         assertExhausted(() -> ping(2 * MEBIBYTE, ""), "shared message memory of 4 MiB");
         assertExhausted(() -> ping(2 * MEBIBYTE, "gzip"), "shared message memory of 4 MiB");
         for (int i = 0; i < 20; i++) assertThat(ping(1000, "")).isEqualTo(1000);
 
-        mayEnd.countDown();
+        mayFinish.countDown();
         assertThat(first.get(60, TimeUnit.SECONDS)).isEqualTo(3 * MEBIBYTE + 1);
         // The call holds its memory until the server sees it complete, which can be after the client does.
         assertThat(pingWhenFree(3 * MEBIBYTE)).isEqualTo(3 * MEBIBYTE);
@@ -106,7 +106,7 @@ class MessageLimitsTest {
 
     /** Each empty string takes only two bytes on the wire. */
     @Test
-    void whatAMessageTakesAsObjectsCounts() {
+    void chargesDeserializedSize() {
         assertThat(lookUp(20_000, "").getVolumeIdLocationsCount()).isEqualTo(1);
         assertExhausted(() -> lookUp(500_000, ""), "shared message memory of 4 MiB");
         assertExhausted(() -> lookUp(500_000, "gzip"), "shared message memory of 4 MiB");
@@ -119,7 +119,7 @@ class MessageLimitsTest {
     }
 
     @Test
-    void connectionsAboveTheLimitGetAnAnswer() throws Exception {
+    void excessConnectionsGetAnError() throws Exception {
         RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         List<RpcChannels> connected = new ArrayList<>();
         try (RpcServer small = RpcServer.start(runtime, options.withMaxConnections(4), List.of(new SizeService()), () -> "")) {
@@ -134,7 +134,7 @@ class MessageLimitsTest {
             connected.get(0).close();
             SeaweedGrpc.SeaweedBlockingStub last = SeaweedGrpc.newBlockingStub(
                     connected.get(3).to(new ServerAddress("127.0.0.1", 1, small.port()))).withDeadlineAfter(60, TimeUnit.SECONDS);
-            Await.until("the closed connection's slot is released", Await.LONGEST,
+            Await.until("the closed connection's slot is released", Await.MAX_TIMEOUT,
                     () -> last.assign(AssignRequest.getDefaultInstance()).getCount() == 0);
         } finally {
             connected.forEach(RpcChannels::close);
@@ -145,32 +145,32 @@ class MessageLimitsTest {
         while (true) {
             try {
                 return ping(bytes, "");
-            } catch (StatusRuntimeException refused) {
-                if (refused.getStatus().getCode() != Code.RESOURCE_EXHAUSTED) throw refused;
+            } catch (StatusRuntimeException rejected) {
+                if (rejected.getStatus().getCode() != Code.RESOURCE_EXHAUSTED) throw rejected;
             }
         }
     }
 
     @Test
-    void aMessageThatHardlyArrivesGivesItsMemoryBack() {
+    void stalledMessageReleasesMemory() {
         MessageMemory memory = new MessageMemory(BUDGET);
-        ReceivedMessages slow = begun(memory);
-        ReceivedMessages complete = begun(memory);
-        List<Status> refused = new ArrayList<>();
-        slow.refuseBy(refused::add);
-        complete.refuseBy(refused::add);
+        ReceivedMessages slow = startMessage(memory);
+        ReceivedMessages complete = startMessage(memory);
+        List<Status> rejected = new ArrayList<>();
+        slow.setRejector(rejected::add);
+        complete.setRejector(rejected::add);
         complete.inboundMessageRead(0, 3 * MEBIBYTE / 2, 3 * MEBIBYTE / 2);
 
         for (int second = 0; second < 30; second += RpcLimits.SLOW_MESSAGE_CHECK_SECONDS) memory.checkSlow();
-        assertThat(refused).as("during the first 30 seconds").isEmpty();
-        assertThat(memory.take(2 * MEBIBYTE)).isFalse();
+        assertThat(rejected).as("during the first 30 seconds").isEmpty();
+        assertThat(memory.tryAcquire(2 * MEBIBYTE)).isFalse();
         memory.checkSlow();
-        assertThat(refused).extracting(Status::getCode).containsExactly(Code.RESOURCE_EXHAUSTED);
-        assertThat(refused.get(0).getDescription()).contains("arrived too slowly");
-        assertThat(memory.take(2 * MEBIBYTE)).isTrue();
+        assertThat(rejected).extracting(Status::getCode).containsExactly(Code.RESOURCE_EXHAUSTED);
+        assertThat(rejected.get(0).getDescription()).contains("arrived too slowly");
+        assertThat(memory.tryAcquire(2 * MEBIBYTE)).isTrue();
     }
 
-    private static ReceivedMessages begun(MessageMemory memory) {
+    private static ReceivedMessages startMessage(MessageMemory memory) {
         ReceivedMessages call = (ReceivedMessages) ReceivedMessages.factory(memory, method -> BUDGET)
                 .newServerStreamTracer("master_pb.Seaweed/Ping", new io.grpc.Metadata());
         assertThat(call.filterContext(Context.ROOT)).isNotNull();
@@ -181,31 +181,31 @@ class MessageLimitsTest {
 
     private final class SizeService extends SeaweedGrpc.SeaweedImplBase {
         @Override
-        public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
+        public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
             int bytes = request.getTarget().length();
             if (bytes == 3 * MEBIBYTE + 1) {
                 working.countDown();
                 try {
-                    mayEnd.await();
+                    mayFinish.await();
                 } catch (InterruptedException stopped) {
                     Thread.currentThread().interrupt();
                 }
             }
-            answer.onNext(PingResponse.newBuilder().setStartTimeNs(bytes).build());
-            answer.onCompleted();
+            observer.onNext(PingResponse.newBuilder().setStartTimeNs(bytes).build());
+            observer.onCompleted();
         }
 
         @Override
-        public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> answer) {
-            answer.onNext(LookupVolumeResponse.newBuilder().addVolumeIdLocations(VolumeIdLocation.newBuilder()
+        public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
+            observer.onNext(LookupVolumeResponse.newBuilder().addVolumeIdLocations(VolumeIdLocation.newBuilder()
                     .setVolumeOrFileId(Integer.toString(request.getVolumeOrFileIdsCount()))).build());
-            answer.onCompleted();
+            observer.onCompleted();
         }
 
         @Override
-        public void assign(AssignRequest request, StreamObserver<AssignResponse> answer) {
-            answer.onNext(AssignResponse.newBuilder().setCount(request.getCollection().length()).build());
-            answer.onCompleted();
+        public void assign(AssignRequest request, StreamObserver<AssignResponse> observer) {
+            observer.onNext(AssignResponse.newBuilder().setCount(request.getCollection().length()).build());
+            observer.onCompleted();
         }
     }
 }

@@ -19,7 +19,7 @@ class ObjectWeightTest {
     }
 
     @Test
-    void eachPartOfAListCounts() {
+    void countsEachRepeatedElement() {
         long empty = weigh();
         byte[] names = LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(Collections.nCopies(1000, "")).build().toByteArray();
         assertThat(names).hasSize(2000);
@@ -29,7 +29,7 @@ class ObjectWeightTest {
     }
 
     @Test
-    void nestedMessagesCountWithTheirFields() {
+    void countsNestedMessagesAndFields() {
         VolumeListResponse.Builder nested = VolumeListResponse.newBuilder();
         nested.getTopologyInfoBuilder().addDataCenterInfosBuilder().addRackInfosBuilder().addDataNodeInfosBuilder().setId("a");
         byte[] message = nested.build().toByteArray();
@@ -40,7 +40,7 @@ class ObjectWeightTest {
 
     /** The parser uses only the low 32 bits of a length, and treats a field with the wrong wire type as unknown. */
     @Test
-    void whatTheParserReadsIsWeighed() {
+    void matchesParserOnUnusualEncodings() {
         byte name = 1 << 3 | 2;
         byte more = (byte) 0x80;
         assertThat(weigh(name, (byte) (more | 1), more, more, more, more, (byte) 1, (byte) 'a', name, (byte) 0, name, (byte) 0))

@@ -58,23 +58,23 @@ class RpcServerTest {
     }
 
     @Test
-    void answersOverTheChannelOfItsAddress() {
+    void servesOverChannel() {
         assertThat(ping(channels.to(address(server)))).isEqualTo(7);
         assertThat(servedBy.get()).isEqualTo("handler");
     }
 
     @Test
-    void answersAtAnAddressOfIpv6() throws IOException {
-        InetAddress six = InetAddress.getByName("::1");
-        assumeTrue(NetworkInterface.getByInetAddress(six) != null, "IPv6 is not available on this host");
-        RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(six, 0)));
+    void servesOverIpv6() throws IOException {
+        InetAddress ipv6 = InetAddress.getByName("::1");
+        assumeTrue(NetworkInterface.getByInetAddress(ipv6) != null, "IPv6 is not available on this host");
+        RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(ipv6, 0)));
         try (RpcServer other = RpcServer.start(runtime, options, List.of(new PingService()), () -> "fresh")) {
             assertThat(ping(channels.to(new ServerAddress("::1", 1, other.port())))).isEqualTo(7);
         }
     }
 
     @Test
-    void methodsThatNeverWaitRunOnTheEventLoop() throws IOException {
+    void nonBlockingMethodsRunOnEventLoop() throws IOException {
         RpcServerOptions direct = RpcServerOptions.on(loopback(0)).withNonBlocking(Set.of(PING));
         try (RpcServer fast = RpcServer.start(runtime, direct, List.of(new PingService()), () -> "fresh")) {
             assertThat(ping(channels.to(address(fast)))).isEqualTo(7);
@@ -83,7 +83,7 @@ class RpcServerTest {
     }
 
     @Test
-    void methodsThatComputeForLongTakeNoThreadFromOthers() throws IOException {
+    void heavyMethodsRunOnDedicatedPool() throws IOException {
         RpcServerOptions heavy = RpcServerOptions.on(loopback(0)).withHeavy(Set.of(PING));
         try (RpcServer slow = RpcServer.start(runtime, heavy, List.of(new PingService()), () -> "fresh")) {
             assertThat(ping(channels.to(address(slow)))).isEqualTo(7);
@@ -92,16 +92,16 @@ class RpcServerTest {
     }
 
     @Test
-    void theTrailerCarriesTheRequestIdThatCameOrAFreshOne() {
+    void trailerEchoesOrGeneratesRequestId() {
         assertThat(trailerOfPing(new Metadata())).isEqualTo("fresh");
 
-        Metadata brought = new Metadata();
-        brought.put(RequestIdTrailer.REQUEST_ID, "mine");
-        assertThat(trailerOfPing(brought)).isEqualTo("mine");
+        Metadata sentHeaders = new Metadata();
+        sentHeaders.put(RequestIdTrailer.REQUEST_ID, "mine");
+        assertThat(trailerOfPing(sentHeaders)).isEqualTo("mine");
     }
 
     @Test
-    void aBusyPortIsNamedWithWhatToDo() {
+    void reportsPortInUseWithAdvice() {
         assertThatThrownBy(() -> RpcServer.start(
                         runtime, RpcServerOptions.on(loopback(server.port())), List.of(new PingService()), () -> ""))
                 .isInstanceOf(IOException.class)
@@ -110,7 +110,7 @@ class RpcServerTest {
     }
 
     @Test
-    void theFirstCallReachesAServerThatIsBack() throws Exception {
+    void firstCallAfterServerRestartSucceeds() throws Exception {
         ServerAddress address = address(server);
         for (int round = 0; round < 5; round++) {
             server.close();
@@ -121,7 +121,7 @@ class RpcServerTest {
     }
 
     @Test
-    void aForgottenChannelIsOpenedAnew() {
+    void reopensEvictedChannel() {
         Channel first = channels.to(address(server));
         channels.forget(address(server));
 
@@ -132,7 +132,7 @@ class RpcServerTest {
     }
 
     @Test
-    void aClosedServerRefuses() {
+    void closedServerIsUnavailable() {
         ServerAddress gone = address(server);
         server.close();
 
@@ -184,10 +184,10 @@ class RpcServerTest {
 
     private final class PingService extends SeaweedGrpc.SeaweedImplBase {
         @Override
-        public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
+        public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
             servedBy.set(Thread.currentThread().getName());
-            answer.onNext(PingResponse.newBuilder().setStartTimeNs(7).build());
-            answer.onCompleted();
+            observer.onNext(PingResponse.newBuilder().setStartTimeNs(7).build());
+            observer.onCompleted();
         }
     }
 }

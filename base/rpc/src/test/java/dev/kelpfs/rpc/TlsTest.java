@@ -83,18 +83,18 @@ class TlsTest {
     private RpcServer serve(Optional<Tls> tls) throws IOException {
         SeaweedGrpc.SeaweedImplBase service = new SeaweedGrpc.SeaweedImplBase() {
             @Override
-            public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
-                answer.onNext(PingResponse.getDefaultInstance());
-                answer.onCompleted();
+            public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
+                observer.onNext(PingResponse.getDefaultInstance());
+                observer.onCompleted();
             }
         };
         RpcServerOptions options =
                 RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))).withTls(tls);
         return RpcServer.start(
-                runtime, options, List.of(() -> ServerInterceptors.intercept(service, new CallerSeen())), () -> "id");
+                runtime, options, List.of(() -> ServerInterceptors.intercept(service, new CallerRecorder())), () -> "id");
     }
 
-    private final class CallerSeen implements ServerInterceptor {
+    private final class CallerRecorder implements ServerInterceptor {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
             SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -125,14 +125,14 @@ class TlsTest {
         return caller.get();
     }
 
-    private void assertRefused(RpcServer server, Optional<Tls> tls) {
+    private void assertRejected(RpcServer server, Optional<Tls> tls) {
         caller.set("");
         assertThatThrownBy(() -> ping(server, tls)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("UNAVAILABLE");
         assertThat(caller.get()).isEmpty();
     }
 
     @Test
-    void bothSidesShowWhoTheyAre() throws Exception {
+    void authenticatesBothSides() throws Exception {
         TlsSettings tls = tls();
         try (RpcServer server = serve(tls.server("volume").grpc())) {
             assertThat(callerOf(server, tls.outgoingGrpc("master"))).isEqualTo("CN=master1 TLSv1.3");
@@ -140,27 +140,27 @@ class TlsTest {
     }
 
     @Test
-    void whoShowsNoCertificateOfTheAuthorityIsRefused() throws Exception {
+    void rejectsClientWithoutTrustedCertificate() throws Exception {
         TlsSettings tls = tls();
         store("client", TestAuthority.named("another").issue("master1"));
         try (RpcServer server = serve(tls.server("volume").grpc())) {
-            assertRefused(server, Optional.empty());
-            assertRefused(server, tls.outgoingGrpc("master"));
+            assertRejected(server, Optional.empty());
+            assertRejected(server, tls.outgoingGrpc("master"));
         }
     }
 
     @Test
-    void aServerOfAnotherAuthorityIsRefused() throws Exception {
+    void rejectsServerFromOtherCa() throws Exception {
         store("server", TestAuthority.named("another").issue("volume1"));
         TlsSettings tls = tls();
         try (RpcServer server = serve(tls.server("volume").grpc())) {
-            assertRefused(server, tls.outgoingGrpc("master"));
+            assertRejected(server, tls.outgoingGrpc("master"));
         }
     }
 
     /** Masters treat a refused connection as a sign that the leader has exited. */
     @Test
-    void aProcessThatIsGoneIsToldFromOneThatRefusesUs() throws Exception {
+    void distinguishesDeadProcessFromTlsRejection() throws Exception {
         Optional<Tls> client = tls().outgoingGrpc("master");
         int port;
         try (RpcServer server = serve(tls().server("volume").grpc())) {
@@ -173,7 +173,7 @@ class TlsTest {
     }
 
     @Test
-    void aClientCertificateComesBeforeThatOfTheServer() throws Exception {
+    void prefersClientCertificate() throws Exception {
         store("other", AUTHORITY.issue("master1 as a client"));
         set("grpc.master.client_cert", "other.crt");
         set("grpc.master.client_key", "other.key");
@@ -184,12 +184,12 @@ class TlsTest {
     }
 
     @Test
-    void commonNamesAreCheckedWhenSomeAreNamed() throws Exception {
+    void enforcesAllowedCommonNames() throws Exception {
         set("grpc.volume.allowed_commonNames", "filer1, master1");
         TlsSettings listed = tls();
         try (RpcServer server = serve(listed.server("volume").grpc())) {
             assertThat(callerOf(server, listed.outgoingGrpc("master"))).startsWith("CN=master1");
-            assertRefused(server, listed.outgoingGrpc("volume"));
+            assertRejected(server, listed.outgoingGrpc("volume"));
         }
         set("grpc.allowed_wildcard_domain", ".example.com");
         TlsSettings suffix = tls();
@@ -199,7 +199,7 @@ class TlsTest {
     }
 
     @Test
-    void versionsAreThoseOfTheSettings() throws Exception {
+    void usesConfiguredTlsVersions() throws Exception {
         set("tls.max_version", "TLS 1.2");
         set("tls.cipher_suites", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384");
         TlsSettings tls = tls();
@@ -209,7 +209,7 @@ class TlsTest {
     }
 
     @Test
-    void certificatesAreReplacedWhileServersRunAndBrokenOnesAreNot() throws Exception {
+    void reloadsValidCertificatesAndIgnoresBrokenOnes() throws Exception {
         TlsSettings tls = tls();
         Optional<Tls> client = tls.outgoingGrpc("master");
         try (RpcServer server = serve(tls.server("volume").grpc())) {
@@ -236,7 +236,7 @@ class TlsTest {
     }
 
     @Test
-    void keysComeInTheFormsThatOpensslWrites() throws Exception {
+    void acceptsOpensslKeyFormats() throws Exception {
         TestAuthority.Issued rsa = AUTHORITY.issue("rsa", TestAuthority.pair("RSA", 2048));
         TestAuthority.Issued elliptic = AUTHORITY.issue("ec");
         TestAuthority.Issued edwards = AUTHORITY.issue("ed", TestAuthority.pair("Ed25519", 255));
@@ -258,37 +258,37 @@ class TlsTest {
      * string.
      */
     private static byte[] inner(TestAuthority.Issued issued) {
-        byte[] general = issued.pair().getPrivate().getEncoded();
-        for (int at = 4; at < general.length; at++) {
-            boolean octets = general[at] == 4;
-            int first = general[at + 1] & 0xff;
+        byte[] pkcs8 = issued.pair().getPrivate().getEncoded();
+        for (int at = 4; at < pkcs8.length; at++) {
+            boolean octets = pkcs8[at] == 4;
+            int first = pkcs8[at + 1] & 0xff;
             int header = first < 0x80 ? 2 : first - 0x80 + 2;
             int length = first;
-            if (first >= 0x80) length = (general[at + 2] & 0xff) << 8 | general[at + 3] & 0xff;
-            if (first == 0x81) length = general[at + 2] & 0xff;
-            if (octets && at + header + length == general.length) {
-                return Arrays.copyOfRange(general, at + header, general.length);
+            if (first >= 0x80) length = (pkcs8[at + 2] & 0xff) << 8 | pkcs8[at + 3] & 0xff;
+            if (first == 0x81) length = pkcs8[at + 2] & 0xff;
+            if (octets && at + header + length == pkcs8.length) {
+                return Arrays.copyOfRange(pkcs8, at + header, pkcs8.length);
             }
         }
         throw new AssertionError("no key found in the PKCS #8 encoding");
     }
 
     @Test
-    void whatIsHalfSetIsRefusedWithItsReason() {
-        assertWrong("grpc.volume.key", "", "grpc.volume.cert", "grpc.volume.key is not");
-        assertWrong("grpc.ca", "", "requires grpc.ca");
-        assertWrong("grpc.volume.cert", "nowhere.crt", "nowhere.crt", "does not exist");
-        assertWrong("grpc.volume.cert", "server.key", "no PEM certificate");
-        assertWrong("grpc.volume.key", "client.key", "does not match");
-        assertWrong("grpc.volume.key", "ca.crt", "no PEM private key");
-        assertWrong("tls.min_version", "TLS 1.4", "TLS 1.4", "TLS 1.3");
-        assertWrong("tls.max_version", "TLS 1.1", "tls.max_version");
-        assertWrong("tls.cipher_suites", "ROT13", "ROT13");
-        assertWrong("https.volume.ca", "ca.crt", "https.volume.cert");
-        assertWrong("https.volume.cert", "server.crt", "https.volume.key is not");
-        assertWrong("https.client.enabled", "perhaps", "true or false");
+    void rejectsIncompleteOrInvalidSettings() {
+        assertInvalid("grpc.volume.key", "", "grpc.volume.cert", "grpc.volume.key is not");
+        assertInvalid("grpc.ca", "", "requires grpc.ca");
+        assertInvalid("grpc.volume.cert", "nowhere.crt", "nowhere.crt", "does not exist");
+        assertInvalid("grpc.volume.cert", "server.key", "no PEM certificate");
+        assertInvalid("grpc.volume.key", "client.key", "does not match");
+        assertInvalid("grpc.volume.key", "ca.crt", "no PEM private key");
+        assertInvalid("tls.min_version", "TLS 1.4", "TLS 1.4", "TLS 1.3");
+        assertInvalid("tls.max_version", "TLS 1.1", "tls.max_version");
+        assertInvalid("tls.cipher_suites", "ROT13", "ROT13");
+        assertInvalid("https.volume.ca", "ca.crt", "https.volume.cert");
+        assertInvalid("https.volume.cert", "server.crt", "https.volume.key is not");
+        assertInvalid("https.client.enabled", "perhaps", "true or false");
         files.put("locked.key", TestAuthority.pem("ENCRYPTED PRIVATE KEY", new byte[] {1}));
-        assertWrong("grpc.volume.key", "locked.key", "encrypted");
+        assertInvalid("grpc.volume.key", "locked.key", "encrypted");
     }
 
     /**
@@ -296,7 +296,7 @@ class TlsTest {
      * plaintext.
      */
     @Test
-    void whereAnAuthorityIsNamedNoProcessUsesPlainText() {
+    void forbidsPlaintextWhenCaIsSet() {
         for (String without : List.of("filer", "s3")) {
             assertThatThrownBy(() -> tls().server(without)).isInstanceOf(ConfigurationException.class)
                     .hasMessageContainingAll("grpc.ca", "grpc." + without + ".cert", "plaintext");
@@ -304,7 +304,7 @@ class TlsTest {
         assertThatThrownBy(() -> tls().client()).isInstanceOf(ConfigurationException.class).hasMessageContaining("grpc.client.cert");
     }
 
-    private void assertWrong(String key, String value, String... expected) {
+    private void assertInvalid(String key, String value, String... expected) {
         String before = settings.getOrDefault(Configuration.variable(key), "");
         set(key, value);
         assertThatThrownBy(() -> tls().server("volume")).as(key).isInstanceOf(ConfigurationException.class)
@@ -313,7 +313,7 @@ class TlsTest {
     }
 
     @Test
-    void withoutCertificatesAllIsPlainText() throws Exception {
+    void usesPlaintextWithoutCertificates() throws Exception {
         settings.clear();
         assertThat(tls().server("volume")).satisfies(plain -> {
             assertThat(plain.grpc()).isEmpty();

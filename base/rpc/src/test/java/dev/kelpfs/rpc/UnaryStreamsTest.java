@@ -40,15 +40,15 @@ class UnaryStreamsTest {
     private final UnaryStreams streams = new UnaryStreams();
     private final UnaryStreamPool<PingRequest, PingResponse> pool = new UnaryStreamPool<>(SeaweedGrpc.getPingMethod());
     private final ConcurrentLinkedQueue<String> handled = new ConcurrentLinkedQueue<>();
-    private final CountDownLatch isKept = new CountDownLatch(1);
-    private final CountDownLatch mayAnswer = new CountDownLatch(1);
+    private final CountDownLatch blocked = new CountDownLatch(1);
+    private final CountDownLatch mayRespond = new CountDownLatch(1);
     private RpcServer server;
     private ServerAddress address;
 
     @BeforeEach
     void serve() throws IOException {
         BindableService service = () -> ServerServiceDefinition.builder("master_pb.SeaweedStreams")
-                .addMethod(streams.serve(SeaweedGrpc.getPingMethod(), this::answer)).build();
+                .addMethod(streams.serve(SeaweedGrpc.getPingMethod(), this::respond)).build();
         server = RpcServer.start(runtime, RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
                 List.of(service), () -> "fresh");
         address = new ServerAddress("127.0.0.1", 1, server.port());
@@ -56,7 +56,7 @@ class UnaryStreamsTest {
 
     @AfterEach
     void stop() {
-        mayAnswer.countDown();
+        mayRespond.countDown();
         streams.close();
         server.close();
         channels.close();
@@ -64,16 +64,16 @@ class UnaryStreamsTest {
         handlers.shutdownNow();
     }
 
-    private void answer(PingRequest request, StreamObserver<PingResponse> out) {
+    private void respond(PingRequest request, StreamObserver<PingResponse> out) {
         handled.add(request.getTarget());
         if (request.getTarget().equals("refused")) {
             out.onError(Status.PERMISSION_DENIED.withDescription("no").asRuntimeException());
             return;
         }
         if (request.getTarget().equals("kept")) {
-            isKept.countDown();
+            blocked.countDown();
             try {
-                mayAnswer.await();
+                mayRespond.await();
             } catch (InterruptedException stopping) {
                 return;
             }
@@ -82,13 +82,13 @@ class UnaryStreamsTest {
         out.onCompleted();
     }
 
-    private long send(String text, long longestSeconds) {
+    private long send(String text, long timeoutSeconds) {
         return pool.call(channels.to(address), PingRequest.newBuilder().setTarget(text).build(),
-                TimeUnit.SECONDS.toNanos(longestSeconds)).getStartTimeNs();
+                TimeUnit.SECONDS.toNanos(timeoutSeconds)).getStartTimeNs();
     }
 
     @Test
-    void everyRequestGetsItsResponseAlsoAfterErrorsAndSilence() throws Exception {
+    void matchesResponsesAfterErrorsAndTimeouts() throws Exception {
         assertThat(send("one", 60)).isEqualTo(3);
         assertThatThrownBy(() -> send("refused", 60)).isInstanceOf(StatusRuntimeException.class).hasMessage("PERMISSION_DENIED: no");
         assertThatThrownBy(() -> send("kept", 0)).isInstanceOf(StatusRuntimeException.class).hasMessageStartingWith("DEADLINE_EXCEEDED");
@@ -102,7 +102,7 @@ class UnaryStreamsTest {
 
     /** Otherwise clients would assume that a request that was never sent may have taken effect. */
     @Test
-    void whoCannotConnectIsToldSo() {
+    void reportsConnectFailure() {
         assertThat(send("one", 60)).isEqualTo(3);
         streams.close();
         server.close();
@@ -115,11 +115,11 @@ class UnaryStreamsTest {
 
     /** Otherwise every server shutdown would leave clients unsure whether their request took effect. */
     @Test
-    void aStreamThatEndsAtItsBeginningIsReplaced() throws Exception {
-        AtomicInteger begun = new AtomicInteger();
+    void replacesStreamClosedBeforeFirstRequest() throws Exception {
+        AtomicInteger opened = new AtomicInteger();
         BindableService stopping = () -> ServerServiceDefinition.builder("master_pb.SeaweedStreams").addMethod(
                 UnaryStreams.method(SeaweedGrpc.getPingMethod()), ServerCalls.asyncBidiStreamingCall(responses -> {
-                    boolean isOver = begun.incrementAndGet() % 3 != 0;
+                    boolean isOver = opened.incrementAndGet() % 3 != 0;
                     if (isOver) responses.onCompleted();
                     return new StreamObserver<PingRequest>() {
                         @Override
@@ -141,18 +141,18 @@ class UnaryStreamsTest {
                 List.of(stopping), () -> "fresh");
         address = new ServerAddress("127.0.0.1", 1, server.port());
         assertThat(send("one", 60)).isEqualTo(7);
-        assertThat(begun).hasValue(3);
+        assertThat(opened).hasValue(3);
     }
 
     /** A stopping server closes idle streams without losing or duplicating any request. */
     @Test
-    void requestsGoOnWhenTheServerEndsItsStreams() throws Exception {
+    void requestsContinueWhenServerClosesStreams() throws Exception {
         assertThat(send("before", 60)).isEqualTo(6);
         Future<Long> running = handlers.submit(() -> send("kept", 60));
-        isKept.await();
+        blocked.await();
         assertThat(send("beside", 60)).isEqualTo(6);
         streams.close();
-        mayAnswer.countDown();
+        mayRespond.countDown();
         assertThat(running.get()).isEqualTo(4);
         for (int i = 0; i < 20; i++) assertThat(send("after" + i, 60)).isGreaterThan(5);
         assertThat(handled).hasSize(23).doesNotHaveDuplicates();

@@ -54,7 +54,7 @@ public final class AccessControl {
      * @param kind the server type, as in {@link Server#start}
      */
     public Routes guarded(String kind, Routes routes) {
-        return HttpRights.guarded(kind, routes, this);
+        return HttpPermissions.guarded(kind, routes, this);
     }
 
     /** Wraps a handler so that clients not on the white list receive 401 with an empty body. */

@@ -41,8 +41,8 @@ public final class CertificateRefresh implements AutoCloseable {
             CertificateRefresh refresh = new CertificateRefresh(settings, role, ticker);
             refresh.task.start();
             return refresh;
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
     }
 

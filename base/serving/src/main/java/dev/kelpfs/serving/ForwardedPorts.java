@@ -26,14 +26,14 @@ public final class ForwardedPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardedPorts.class);
     private static final int MAX_CONNECTIONS = 5000;
     private static final int CONNECT_MILLIS = 5000;
-    private static final long PAUSE_MILLIS = 100;
+    private static final long ACCEPT_BACKOFF_MILLIS = 100;
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     private final WhiteList whiteList;
     private final List<ServerSocket> listening = new CopyOnWriteArrayList<>();
     private final List<Thread> accepting = new CopyOnWriteArrayList<>();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    private final Semaphore places = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore slots = new Semaphore(MAX_CONNECTIONS);
     private volatile ServerAddress target;
     private volatile boolean isClosed;
 
@@ -61,20 +61,20 @@ public final class ForwardedPorts implements AutoCloseable {
     }
 
     /** Changes the target for new connections. */
-    public void to(ServerAddress changed) {
+    public void setTarget(ServerAddress changed) {
         target = changed;
     }
 
     private void listen(String host, int port, ToIntFunction<ServerAddress> targetPort) throws IOException {
         List<InetSocketAddress> addresses = new ArrayList<>(ListenAddresses.of(host, port));
-        addresses.addAll(ListenAddresses.loopbackBeside(addresses));
+        addresses.addAll(ListenAddresses.additionalLoopback(addresses));
         for (InetSocketAddress address : addresses) {
             ServerSocket socket = new ServerSocket();
             listening.add(socket);
             try {
                 socket.bind(address);
-            } catch (IOException taken) {
-                throw new IOException("cannot listen on " + address + ": " + taken.getMessage(), taken);
+            } catch (IOException bindFailure) {
+                throw new IOException("cannot listen on " + address + ": " + bindFailure.getMessage(), bindFailure);
             }
             accepting.add(Thread.ofVirtual().name("kelp-forward-" + port).start(() -> accept(socket, targetPort)));
         }
@@ -83,8 +83,8 @@ public final class ForwardedPorts implements AutoCloseable {
     private void accept(ServerSocket socket, ToIntFunction<ServerAddress> targetPort) {
         try {
             while (!isClosed) {
-                places.acquire();
-                Thread.ofVirtual().name("kelp-forward").start(passing(socket, targetPort));
+                slots.acquire();
+                Thread.ofVirtual().name("kelp-forward").start(acceptNext(socket, targetPort));
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -92,22 +92,22 @@ public final class ForwardedPorts implements AutoCloseable {
     }
 
     /** Blocks until a connection arrives, and returns the task that forwards it. */
-    private Runnable passing(ServerSocket socket, ToIntFunction<ServerAddress> targetPort) throws InterruptedException {
+    private Runnable acceptNext(ServerSocket socket, ToIntFunction<ServerAddress> targetPort) throws InterruptedException {
         try {
             Socket client = socket.accept();
             return () -> {
-                pass(client, targetPort);
-                places.release();
+                forward(client, targetPort);
+                slots.release();
             };
         } catch (IOException failed) {
             // For example, too many open files.
             if (!isClosed) LOG.warn("{} failed to accept a connection: {}", socket, failed.getMessage());
-            Thread.sleep(PAUSE_MILLIS);
-            return places::release;
+            Thread.sleep(ACCEPT_BACKOFF_MILLIS);
+            return slots::release;
         }
     }
 
-    private void pass(Socket client, ToIntFunction<ServerAddress> targetPort) {
+    private void forward(Socket client, ToIntFunction<ServerAddress> targetPort) {
         ServerAddress now = target;
         try (client; Socket server = new Socket()) {
             open.add(client);
@@ -120,8 +120,8 @@ public final class ForwardedPorts implements AutoCloseable {
             copy(server, client);
             // Linger, because a client that is still sending would lose the end of the response on an immediate close.
             requests.join(LINGER);
-        } catch (IOException | RuntimeException gone) {
-            LOG.debug("failed to forward a connection to {}", now, gone);
+        } catch (IOException | RuntimeException failure) {
+            LOG.debug("failed to forward a connection to {}", now, failure);
         } catch (InterruptedException impossible) {
             Thread.currentThread().interrupt();
         } finally {
@@ -130,13 +130,13 @@ public final class ForwardedPorts implements AutoCloseable {
     }
 
     /** Copies until EOF, then half-closes. The other direction stays open unless the connection fails. */
-    private static void copy(Socket from, Socket to) {
+    private static void copy(Socket from, Socket setTarget) {
         try {
-            from.getInputStream().transferTo(to.getOutputStream());
-            to.shutdownOutput();
+            from.getInputStream().transferTo(setTarget.getOutputStream());
+            setTarget.shutdownOutput();
         } catch (IOException broken) {
             close(from);
-            close(to);
+            close(setTarget);
         }
     }
 

@@ -85,12 +85,12 @@ public final class HtmlPage {
      *
      * @param maxLines maximum number of lines shown; the count of omitted lines follows
      */
-    public HtmlPage list(Collection<String> lines, int most) {
+    public HtmlPage list(Collection<String> lines, int maxLines) {
         endTable();
         html.append("<ul>");
-        lines.stream().limit(most).forEach(line -> html.append("<li>").append(escaped(line)).append("</li>"));
+        lines.stream().limit(maxLines).forEach(line -> html.append("<li>").append(escaped(line)).append("</li>"));
         html.append("</ul>\n");
-        return lines.size() > most ? paragraph("and " + (lines.size() - most) + " more") : this;
+        return lines.size() > maxLines ? paragraph("and " + (lines.size() - maxLines) + " more") : this;
     }
 
     /**
@@ -117,7 +117,7 @@ public final class HtmlPage {
     public HtmlPage row(Object... cells) {
         html.append("<tr>");
         for (Object cell : cells) {
-            if (cell instanceof Cell made) html.append(made.html);
+            if (cell instanceof Cell formatted) html.append(formatted.html);
             else html.append("<td>").append(escaped(String.valueOf(cell))).append("</td>");
         }
         html.append("</tr>\n");

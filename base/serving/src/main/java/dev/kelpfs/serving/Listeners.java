@@ -32,7 +32,7 @@ public record Listeners(
 
     /** Returns listeners for an HTTP port, with the gRPC port 10000 above it and no metrics port. */
     public static Listeners on(String bindHost, int httpPort) {
-        return new Listeners(bindHost, httpPort, httpPort + ServerAddress.GRPC_PORT_DISTANCE, bindHost, OptionalInt.empty());
+        return new Listeners(bindHost, httpPort, httpPort + ServerAddress.GRPC_PORT_OFFSET, bindHost, OptionalInt.empty());
     }
 
     /** Returns listeners on ephemeral ports, for tests and embedding. */

@@ -14,7 +14,7 @@ import java.util.Set;
 public final class LocalClients {
     private static final List<String> FORWARDING =
             List.of("forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip");
-    private static final Set<String> OWN_PAGES = Set.of("", "none", "same-origin");
+    private static final Set<String> ALLOWED_FETCH_SITES = Set.of("", "none", "same-origin");
 
     private LocalClients() {}
 
@@ -22,7 +22,7 @@ public final class LocalClients {
         InetAddress peer = request.remoteAddress().getAddress();
         return peer != null && peer.isLoopbackAddress() && isLoopbackName(request.header("host").orElse(""))
                 && FORWARDING.stream().noneMatch(request.headers()::contains)
-                && OWN_PAGES.contains(request.header("sec-fetch-site").orElse(""));
+                && ALLOWED_FETCH_SITES.contains(request.header("sec-fetch-site").orElse(""));
     }
 
     /** Checks the {@code Host} header, because a web page's DNS name may point to this host (DNS rebinding). */

@@ -25,7 +25,7 @@ public record LocalSocket(Path path, boolean isRequired) {
      */
     void open(HttpServer server, Disk disk) throws IOException {
         try {
-            makeRoom(disk);
+            removeStaleSocket(disk);
             server.listen(path);
         } catch (IOException failed) {
             if (isRequired) throw failed;
@@ -34,7 +34,7 @@ public record LocalSocket(Path path, boolean isRequired) {
     }
 
     /** Deletes a stale socket file left by a killed server, but never any other file. */
-    private void makeRoom(Disk disk) throws IOException {
+    private void removeStaleSocket(Disk disk) throws IOException {
         if (!disk.exists(path)) return;
         if (!disk.isSocket(path)) throw new IOException("cannot listen on " + path + ": the path exists and is not a socket");
         if (isServed()) throw new IOException("cannot listen on " + path + ": another server is listening on it");

@@ -46,8 +46,8 @@ final class OpenPorts {
             default -> { }
         }
         // Ports left open by grpc.trustNetwork get a separate warning.
-        boolean asksCallers = hasList || !security.clusterKey().isEmpty() || security.trustsNetwork();
-        if (!isGrpcClosed && !asksCallers) {
+        boolean checksCallers = hasList || !security.clusterKey().isEmpty() || security.trustsNetwork();
+        if (!isGrpcClosed && !checksCallers) {
             open.add(line(grpcPort, "can administer this " + kind,
                     "certificates or any JWT key in security.toml, or " + LIST));
         }

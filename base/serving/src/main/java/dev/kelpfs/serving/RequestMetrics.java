@@ -16,7 +16,7 @@ public final class RequestMetrics {
     private static final int BUCKETS = 24;
     private static final int STATUS_CODES = 600;
     /** Status recorded for requests whose client disconnected before the response. */
-    private static final int CLIENT_LEFT = 499;
+    private static final int CLIENT_CLOSED_REQUEST = 499;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Counter requests;
@@ -49,9 +49,9 @@ public final class RequestMetrics {
      *
      * @param responseStatus the status sent, or 0 if the client disconnected first
      */
-    public void completed(RequestKind kind, int answered, long nanos) {
+    public void completed(RequestKind kind, int responseStatus, long nanos) {
         secondsByKind[kind.ordinal()].observe(nanos / NANOS_PER_SECOND);
-        series(kind, answered == 0 ? CLIENT_LEFT : answered).inc();
+        series(kind, responseStatus == 0 ? CLIENT_CLOSED_REQUEST : responseStatus).inc();
     }
 
     /** Returns the total number of requests recorded so far. */

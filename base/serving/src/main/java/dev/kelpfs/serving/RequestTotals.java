@@ -26,8 +26,8 @@ public record RequestTotals(String process, double reads, double writes, double 
      * Metric prefixes of client-facing servers. Volume servers are only counted if these have no requests, because they
      * also serve calls from them.
      */
-    private static final List<String> FRONT = List.of("SeaweedFS_s3_", "SeaweedFS_filer_");
-    private static final List<String> BEHIND = List.of("SeaweedFS_volumeServer_");
+    private static final List<String> FRONTEND_PREFIXES = List.of("SeaweedFS_s3_", "SeaweedFS_filer_");
+    private static final List<String> BACKEND_PREFIXES = List.of("SeaweedFS_volumeServer_");
     private static final int SERVER_ERROR = 500;
 
     public RequestTotals {
@@ -35,8 +35,8 @@ public record RequestTotals(String process, double reads, double writes, double 
     }
 
     static RequestTotals of(String process, PrometheusRegistry registry) {
-        RequestTotals front = count(process, registry, FRONT);
-        return front.reads + front.writes > 0 ? front : count(process, registry, BEHIND);
+        RequestTotals front = count(process, registry, FRONTEND_PREFIXES);
+        return front.reads + front.writes > 0 ? front : count(process, registry, BACKEND_PREFIXES);
     }
 
     private static RequestTotals count(String process, PrometheusRegistry registry, List<String> prefixes) {

@@ -29,7 +29,7 @@ public final class RequestTotalsService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return READ.answeredBy(() -> RequestTotals.of(process, registry).text());
+        return READ.bind(() -> RequestTotals.of(process, registry).text());
     }
 
     /**
@@ -38,7 +38,7 @@ public final class RequestTotalsService implements BindableService {
      * @throws io.grpc.StatusRuntimeException if the call times out, or the peer is a SeaweedFS server
      * @throws IllegalArgumentException if the response cannot be parsed
      */
-    public static RequestTotals ask(ManagedChannel server, Duration longest) {
-        return RequestTotals.parse(READ.ask(server, longest));
+    public static RequestTotals fetch(ManagedChannel server, Duration timeout) {
+        return RequestTotals.parse(READ.call(server, timeout));
     }
 }

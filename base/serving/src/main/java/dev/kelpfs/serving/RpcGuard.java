@@ -40,26 +40,26 @@ final class RpcGuard implements ServerInterceptor {
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Status refusal = access.isOpen() ? null : refusal(call, headers);
-        if (refusal == null) return next.startCall(call, headers);
-        log(call, refusal);
-        call.close(refusal, new Metadata());
+        Status denial = access.isOpen() ? null : denial(call, headers);
+        if (denial == null) return next.startCall(call, headers);
+        log(call, denial);
+        call.close(denial, new Metadata());
         return new ServerCall.Listener<>() { };
     }
 
-    private @Nullable Status refusal(ServerCall<?, ?> call, Metadata headers) {
+    private @Nullable Status denial(ServerCall<?, ?> call, Metadata headers) {
         InetAddress address = address(call);
         boolean isListed = access.whiteList().admitsAll() || (address != null && access.whiteList().admits(address));
-        RpcRights callers = RpcRights.of(call.getMethodDescriptor().getFullMethodName()).callers();
-        boolean hasProof = hasCertificate(call) || access.calls().admits(CallToken.of(headers));
+        RpcPermissions callers = RpcPermissions.of(call.getMethodDescriptor().getFullMethodName()).callers();
+        boolean isAuthenticated = hasCertificate(call) || access.calls().admits(CallToken.of(headers));
         if (access.trustsNetwork()) {
-            if (callers == RpcRights.KNOWN || (callers == RpcRights.LISTED && isListed)) return null;
-            if (callers == RpcRights.LISTED) return unlisted(call);
+            if (callers == RpcPermissions.KNOWN || (callers == RpcPermissions.LISTED && isListed)) return null;
+            if (callers == RpcPermissions.LISTED) return unlisted(call);
             // A SeaweedFS white list contains clients but not servers, which authenticate with tokens.
-            if (hasProof) return null;
+            if (isAuthenticated) return null;
         }
         if (!isListed) return unlisted(call);
-        if (!access.whiteList().admitsAll() || hasProof) return null;
+        if (!access.whiteList().admitsAll() || isAuthenticated) return null;
         return Status.UNAUTHENTICATED.withDescription("authentication required; use the same jwt keys in security.toml as this server, present a" + " certificate, or add the caller's address to the server's white list;" + " for SeaweedFS servers and clients, set trustNetwork = true under [grpc] on the Kelp servers");
     }
 
@@ -84,11 +84,11 @@ final class RpcGuard implements ServerInterceptor {
     }
 
     /** Logs at most one denial per minute, because clients keep retrying. */
-    private void log(ServerCall<?, ?> call, Status refusal) {
+    private void log(ServerCall<?, ?> call, Status denial) {
         long now = ticker.nanos();
         long next = nextLogNanos.get();
         if (now - next < 0 || !nextLogNanos.compareAndSet(next, now + LOG_INTERVAL_NANOS)) return;
         LOG.warn("{} from {} was denied: {}", call.getMethodDescriptor().getFullMethodName(),
-                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), refusal.getDescription());
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), denial.getDescription());
     }
 }

@@ -21,7 +21,7 @@ public final class Server implements AutoCloseable {
     private final String kind;
     private final ServerAddress address;
     private final AccessControl access;
-    private final ClientTls toOthers;
+    private final ClientTls clientTls;
     private final Map<String, Integer> ports;
     private final Map<Class<?>, Object> offers;
     private final List<Runnable> onReload;
@@ -30,19 +30,19 @@ public final class Server implements AutoCloseable {
     private final StopDeadline stop;
     /** Components to close, in reverse order of registration. */
     @GuardedBy("this")
-    private final Deque<AutoCloseable> parts;
+    private final Deque<AutoCloseable> components;
 
     private Server(String kind, ServerBuilder built) {
         this.kind = kind;
         this.address = built.address();
         this.access = built.access();
-        this.toOthers = built.toOthers();
+        this.clientTls = built.clientTls();
         this.ports = Map.copyOf(built.ports);
         this.offers = Map.copyOf(built.offers);
         this.onReload = List.copyOf(built.onReload);
         this.onLeave = List.copyOf(built.onLeave);
         this.stop = built.stop;
-        this.parts = built.parts;
+        this.components = built.components;
     }
 
     /**
@@ -60,7 +60,7 @@ public final class Server implements AutoCloseable {
             wiring.wire(server);
             complete = true;
         } finally {
-            if (!complete) closeAll(kind, server.parts);
+            if (!complete) closeAll(kind, server.components);
         }
         ServerAddress address = server.address();
         String host = settings.listeners().bindHost();
@@ -74,8 +74,8 @@ public final class Server implements AutoCloseable {
     }
 
     /** Returns the credentials that clients in this process use to reach other servers. */
-    public ClientTls toOthers() {
-        return toOthers;
+    public ClientTls clientTls() {
+        return clientTls;
     }
 
     /** Returns this server's advertised host and bound ports. */
@@ -99,7 +99,7 @@ public final class Server implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the white list is invalid, in which case nothing is changed
      */
-    public void guardBy(SecuritySettings security) {
+    public void updateSecurity(SecuritySettings security) {
         access.replaceBy(security);
     }
 
@@ -123,16 +123,16 @@ public final class Server implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
-        if (parts.isEmpty()) return;
+        if (components.isEmpty()) return;
         stop.start();
         LOG.info("{} {} stopping", kind, address);
-        closeAll(kind, parts);
+        closeAll(kind, components);
     }
 
-    private static void closeAll(String kind, Deque<AutoCloseable> parts) {
-        while (!parts.isEmpty()) {
+    private static void closeAll(String kind, Deque<AutoCloseable> components) {
+        while (!components.isEmpty()) {
             try {
-                parts.pop().close();
+                components.pop().close();
             } catch (Exception failed) {
                 LOG.warn("a component of the {} did not close cleanly", kind, failed);
             }

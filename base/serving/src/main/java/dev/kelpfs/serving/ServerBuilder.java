@@ -59,7 +59,7 @@ public final class ServerBuilder {
 
     final StopDeadline stop;
     /** Components whose ownership passes to the running server. */
-    final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    final Deque<AutoCloseable> components = new ArrayDeque<>();
     final Map<String, Integer> ports = new HashMap<>();
     final List<Runnable> onLeave = new ArrayList<>();
     final List<Runnable> onReload = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class ServerBuilder {
         this.stop = new StopDeadline(environment.ticker());
         this.access = new AccessControl(settings.security(), environment.clock());
         this.requestIds = new RequestIds(environment.clock(), environment.random());
-        this.channels = addPart(new RpcChannels(environment.rpc(), toOthers()));
+        this.channels = addPart(new RpcChannels(environment.rpc(), clientTls()));
         this.threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-" + kind.replace(' ', '-') + "-", 0).factory());
         addPart(threads::shutdownNow);
         this.address = new ServerAddress(
@@ -99,7 +99,7 @@ public final class ServerBuilder {
     }
 
     /** Returns the credentials that this server uses to reach other servers. */
-    public ClientTls toOthers() {
+    public ClientTls clientTls() {
         return new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), access.calls());
     }
 
@@ -112,8 +112,8 @@ public final class ServerBuilder {
      * Like {@link #channels}, but with dedicated connections and a dedicated event loop, for messages that must not
      * queue behind other traffic.
      */
-    public RpcChannels ownChannels() {
-        return addPart(new RpcChannels(addPart(environment.rpc().withOwnLoop()), toOthers()));
+    public RpcChannels dedicatedChannels() {
+        return addPart(new RpcChannels(addPart(environment.rpc().withOwnLoop()), clientTls()));
     }
 
     /** Returns an executor that runs each task on a virtual thread and interrupts them all on shutdown. */
@@ -136,7 +136,7 @@ public final class ServerBuilder {
      * ones.
      */
     public <T extends AutoCloseable> T addPart(T part) {
-        parts.push(part);
+        components.push(part);
         return part;
     }
 
@@ -210,8 +210,8 @@ public final class ServerBuilder {
     }
 
     /** Declares how long this server keeps serving after shutdown begins. The grace period is extended to cover it. */
-    public void pausesBeforeStop(Duration time) {
-        stop.pauses(time);
+    public void preStopDelay(Duration time) {
+        stop.extendForDelay(time);
     }
 
     /** Adds an action to run on SIGHUP. The white list and keys are reloaded automatically. */
@@ -239,8 +239,8 @@ public final class ServerBuilder {
             ports.put(METRICS, listenMetrics(listeners.metricsHost(), listeners.metricsPort().getAsInt()));
         }
         int port = ports.getOrDefault("", address.httpPort());
-        int usual = Math.min(port + ServerAddress.GRPC_PORT_DISTANCE, MAX_PORT);
-        address = new ServerAddress(settings.ip(), port, ports.getOrDefault(GRPC, usual));
+        int defaultGrpcPort = Math.min(port + ServerAddress.GRPC_PORT_OFFSET, MAX_PORT);
+        address = new ServerAddress(settings.ip(), port, ports.getOrDefault(GRPC, defaultGrpcPort));
         return address;
     }
 
@@ -249,40 +249,40 @@ public final class ServerBuilder {
         services.add(environment.flags()::service);
         List<InetSocketAddress> addresses = ListenAddresses.of(listeners.bindHost(), listeners.grpcPort());
         RpcServerOptions options = RpcServerOptions.on(addresses)
-                .withAdditionalAddresses(ListenAddresses.loopbackBeside(addresses))
+                .withAdditionalAddresses(ListenAddresses.additionalLoopback(addresses))
                 .withNonBlocking(nonBlocking)
                 .withHeavy(heavy)
                 .withTls(environment.tls().grpc())
                 .withInterceptor(new RpcGuard(access, environment.ticker()))
-                .withMaxMessageBytes(RpcRights::maxMessageBytes);
+                .withMaxMessageBytes(RpcPermissions::maxMessageBytes);
         for (BindableService service : services) {
-            service.bindService().getMethods().forEach(method -> RpcRights.of(method.getMethodDescriptor().getFullMethodName()));
+            service.bindService().getMethods().forEach(method -> RpcPermissions.of(method.getMethodDescriptor().getFullMethodName()));
         }
         RpcServer started = RpcServer.start(environment.rpc(), options, services, () -> requestIds.next().toString());
-        addPart(() -> started.close(stop.left()));
+        addPart(() -> started.close(stop.remaining()));
         return started.port();
     }
 
     private HttpServer listenHttp(String host, HttpPort port) throws IOException {
         List<InetSocketAddress> addresses = ListenAddresses.of(host, port.port);
         HttpServerOptions options = HttpServerOptions.on(addresses)
-                .withAdditionalAddresses(ListenAddresses.loopbackBeside(addresses))
+                .withAdditionalAddresses(ListenAddresses.additionalLoopback(addresses))
                 .withErrors(ErrorResponses.json())
                 .withTls(environment.tls().http())
                 .withObserver(new RequestIdHeader(requestIds, ""))
-                .withChangesFrom(settings.security().origins()::contains);
-        return stoppedInTime(HttpServer.start(environment.http(), port.options.apply(options), access.guarded(kind, port.routes)));
+                .withAllowedOrigins(settings.security().origins()::contains);
+        return closeOnStop(HttpServer.start(environment.http(), port.options.apply(options), access.guarded(kind, port.routes)));
     }
 
     private int listenMetrics(String host, int port) throws IOException {
         Routes routes = Routes.builder()
                 .get("/metrics", EventLoopHandler.blocking(new PrometheusHandler(environment.metrics())))
                 .build();
-        return stoppedInTime(HttpServer.start(environment.http(), HttpServerOptions.on(ListenAddresses.of(host, port)), routes)).port();
+        return closeOnStop(HttpServer.start(environment.http(), HttpServerOptions.on(ListenAddresses.of(host, port)), routes)).port();
     }
 
-    private HttpServer stoppedInTime(HttpServer started) {
-        addPart(() -> started.close(stop.left()));
+    private HttpServer closeOnStop(HttpServer started) {
+        addPart(() -> started.close(stop.remaining()));
         return started;
     }
 }

@@ -9,24 +9,24 @@ import java.util.concurrent.atomic.AtomicReference;
  * seconds after which containers are killed. Thread-safe.
  */
 final class StopDeadline {
-    private static final Duration USUAL = Duration.ofSeconds(9);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(9);
     /** Extra time for requests that arrive at the end of the pre-stop delay. */
-    private static final Duration AFTER_PAUSE = Duration.ofSeconds(1);
+    private static final Duration POST_DELAY_GRACE = Duration.ofSeconds(1);
     /** Minimum time granted even after the deadline, so that short requests can finish. */
-    private static final Duration LEAST = Duration.ofMillis(100);
+    private static final Duration MIN_REMAINING = Duration.ofMillis(100);
 
     private final Ticker ticker;
     private final AtomicReference<Long> startNanos = new AtomicReference<>();
-    private volatile Duration limit = USUAL;
+    private volatile Duration limit = DEFAULT_TIMEOUT;
 
     StopDeadline(Ticker ticker) {
         this.ticker = ticker;
     }
 
     /** Extends the deadline to cover a period during which the server keeps serving before its ports close. */
-    void pauses(Duration time) {
-        Duration whole = time.plus(AFTER_PAUSE);
-        if (whole.compareTo(limit) > 0) limit = whole;
+    void extendForDelay(Duration time) {
+        Duration total = time.plus(POST_DELAY_GRACE);
+        if (total.compareTo(limit) > 0) limit = total;
     }
 
     /** Starts the countdown. Idempotent. */
@@ -35,9 +35,9 @@ final class StopDeadline {
     }
 
     /** Returns the time remaining for in-flight requests, at least 100 ms. */
-    Duration left() {
+    Duration remaining() {
         Long start = startNanos.get();
-        Duration left = start == null ? limit : limit.minus(ticker.since(start));
-        return left.compareTo(LEAST) > 0 ? left : LEAST;
+        Duration remaining = start == null ? limit : limit.minus(ticker.since(start));
+        return remaining.compareTo(MIN_REMAINING) > 0 ? remaining : MIN_REMAINING;
     }
 }

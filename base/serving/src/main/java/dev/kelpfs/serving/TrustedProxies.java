@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrustedProxies {
     private static final Logger LOG = LoggerFactory.getLogger(TrustedProxies.class);
-    private static final AsciiString CLIENT = AsciiString.cached("x-forwarded-for");
-    private static final AsciiString ALSO_CLIENT = AsciiString.cached("x-real-ip");
-    private static final List<AsciiString> HEADERS = List.of(CLIENT, ALSO_CLIENT, AsciiString.cached("x-forwarded-host"),
+    private static final AsciiString FORWARDED_FOR = AsciiString.cached("x-forwarded-for");
+    private static final AsciiString REAL_IP = AsciiString.cached("x-real-ip");
+    private static final List<AsciiString> HEADERS = List.of(FORWARDED_FOR, REAL_IP, AsciiString.cached("x-forwarded-host"),
             AsciiString.cached("x-forwarded-port"), AsciiString.cached("x-forwarded-prefix"), AsciiString.cached("x-forwarded-proto"),
             AsciiString.cached("forwarded"));
 
@@ -43,7 +43,7 @@ public final class TrustedProxies {
         return new TrustedProxies(list.isBlank() ? Optional.empty() : Optional.of(WhiteList.of(Arrays.asList(list.split(",")))));
     }
 
-    private boolean isOne(InetAddress address) {
+    private boolean isTrusted(InetAddress address) {
         return address.isLoopbackAddress() || (networks.isPresent() && networks.get().admits(address));
     }
 
@@ -58,8 +58,8 @@ public final class TrustedProxies {
 
     void clean(InetAddress peer, HttpHeaders headers) {
         if (!hasAny(headers)) return;
-        if (isOne(peer)) {
-            client(headers).ifPresent(address -> headers.set(CLIENT, address.getHostAddress()));
+        if (isTrusted(peer)) {
+            client(headers).ifPresent(address -> headers.set(FORWARDED_FOR, address.getHostAddress()));
             return;
         }
         HEADERS.forEach(headers::remove);
@@ -76,14 +76,14 @@ public final class TrustedProxies {
     }
 
     private Optional<InetAddress> client(HttpHeaders headers) {
-        List<String> path = headers.getAll(CLIENT).stream().flatMap(value -> Arrays.stream(value.split(","))).toList();
-        if (path.isEmpty()) path = headers.getAll(ALSO_CLIENT);
+        List<String> path = headers.getAll(FORWARDED_FOR).stream().flatMap(value -> Arrays.stream(value.split(","))).toList();
+        if (path.isEmpty()) path = headers.getAll(REAL_IP);
         Optional<InetAddress> found = Optional.empty();
         for (String each : path.reversed()) {
             Optional<InetAddress> address = address(each.strip());
             if (address.isEmpty()) return found;
             found = address;
-            if (!isOne(address.get())) return found;
+            if (!isTrusted(address.get())) return found;
         }
         return found;
     }
@@ -94,7 +94,7 @@ public final class TrustedProxies {
                 : text.indexOf(':') == text.lastIndexOf(':') ? text.replaceFirst(":.*", "") : text;
         try {
             return Optional.of(InetAddress.ofLiteral(bare));
-        } catch (IllegalArgumentException noAddress) {
+        } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

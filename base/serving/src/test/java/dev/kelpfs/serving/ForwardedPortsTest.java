@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 
 class ForwardedPortsTest {
     @Test
-    void passesConnectionsOnUntilItIsClosed() throws Exception {
+    void forwardsConnectionsUntilClosed() throws Exception {
         try (PortPair own = PortPair.reserve(); ServerSocket http = listen(); ServerSocket grpc = listen()) {
             ServerAddress target = new ServerAddress("127.0.0.1", http.getLocalPort(), grpc.getLocalPort());
             ServerSettings settings = new ServerSettings("127.0.0.1", Listeners.on("127.0.0.1", own.http()));
             try (ForwardedPorts ports = ForwardedPorts.open(settings, target)) {
-                assertThat(ask(own.http(), http)).isEqualTo("question, answered");
-                assertThat(ask(own.grpc(), grpc)).isEqualTo("question, answered");
-                ports.to(new ServerAddress("127.0.0.1", grpc.getLocalPort(), http.getLocalPort()));
-                assertThat(ask(own.http(), grpc)).isEqualTo("question, answered");
+                assertThat(exchange(own.http(), http)).isEqualTo("question, answered");
+                assertThat(exchange(own.grpc(), grpc)).isEqualTo("question, answered");
+                ports.setTarget(new ServerAddress("127.0.0.1", grpc.getLocalPort(), http.getLocalPort()));
+                assertThat(exchange(own.http(), grpc)).isEqualTo("question, answered");
             }
             // The server itself can now bind the port.
             try (ServerSocket free = new ServerSocket(own.http(), 1, InetAddress.getLoopbackAddress())) {
@@ -31,14 +31,14 @@ class ForwardedPortsTest {
     }
 
     @Test
-    void turnsAwayWhoIsNotOnTheWhiteList() throws Exception {
+    void rejectsClientsNotOnWhiteList() throws Exception {
         try (PortPair own = PortPair.reserve(); ServerSocket http = listen()) {
             ServerAddress target = new ServerAddress("127.0.0.1", http.getLocalPort(), http.getLocalPort());
             ServerSettings settings = new ServerSettings("127.0.0.1", Listeners.on("127.0.0.1", own.http()))
                     .withSecurity(SecuritySettings.OPEN.withWhiteList("10.0.0.1"));
             try (ForwardedPorts ports = ForwardedPorts.open(settings, target); Socket client = new Socket("127.0.0.1", own.http())) {
                 assertThat(client.getInputStream().read()).isEqualTo(-1);
-                ports.to(target);
+                ports.setTarget(target);
             }
         }
     }
@@ -48,14 +48,14 @@ class ForwardedPortsTest {
     }
 
     /** Exchanges a request and a response; each side reads until the other closes its output. */
-    private static String ask(int port, ServerSocket server) throws IOException {
+    private static String exchange(int port, ServerSocket server) throws IOException {
         try (Socket client = new Socket("127.0.0.1", port)) {
             client.getOutputStream().write("question".getBytes(US_ASCII));
             client.shutdownOutput();
-            try (Socket asked = server.accept()) {
-                byte[] question = asked.getInputStream().readAllBytes();
-                asked.getOutputStream().write(question);
-                asked.getOutputStream().write(", answered".getBytes(US_ASCII));
+            try (Socket accepted = server.accept()) {
+                byte[] question = accepted.getInputStream().readAllBytes();
+                accepted.getOutputStream().write(question);
+                accepted.getOutputStream().write(", answered".getBytes(US_ASCII));
             }
             return new String(client.getInputStream().readAllBytes(), US_ASCII);
         }

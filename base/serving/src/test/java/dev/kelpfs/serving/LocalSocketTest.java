@@ -65,7 +65,7 @@ class LocalSocketTest {
     }
 
     @Test
-    void aServerAnswersOnItsSocketAndTakesItAlongWhenItStops() throws IOException {
+    void servesOnSocketAndRemovesItOnStop() throws IOException {
         Path socket = directory.resolve("s");
         try (Server server = start(socket, true)) {
             assertThat(get(socket)).startsWith("HTTP/1.1 200 ").endsWith("\"true\"");
@@ -79,18 +79,18 @@ class LocalSocketTest {
     }
 
     @Test
-    void onlyTheSocketOfADeadServerIsReplaced() throws IOException {
+    void replacesOnlyStaleSocket() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "precious");
         assertThatThrownBy(() -> start(file, true)).isInstanceOf(IOException.class).hasMessageContaining("the path exists and is not a socket");
         assertThat(file).hasContent("precious");
 
-        Path left = directory.resolve("left");
+        Path stale = directory.resolve("left");
         try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            killed.bind(UnixDomainSocketAddress.of(left));
+            killed.bind(UnixDomainSocketAddress.of(stale));
         }
-        assertThat(Files.exists(left)).isTrue();
-        try (Server server = start(left, true)) {
-            assertThat(get(left)).as("server %s", server.address()).startsWith("HTTP/1.1 200 ");
+        assertThat(Files.exists(stale)).isTrue();
+        try (Server server = start(stale, true)) {
+            assertThat(get(stale)).as("server %s", server.address()).startsWith("HTTP/1.1 200 ");
         }
     }
 }

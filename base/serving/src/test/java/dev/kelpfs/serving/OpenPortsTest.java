@@ -7,14 +7,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OpenPortsTest {
-    private static final List<InetSocketAddress> EVERYWHERE = List.of(new InetSocketAddress(1));
+    private static final List<InetSocketAddress> ALL_INTERFACES = List.of(new InetSocketAddress(1));
 
     private static List<String> of(String kind, SecuritySettings security, boolean hasCertificates) {
-        return OpenPorts.of(kind, EVERYWHERE, 80, 10_080, security, hasCertificates);
+        return OpenPorts.of(kind, ALL_INTERFACES, 80, 10_080, security, hasCertificates);
     }
 
     @Test
-    void eachOpenPortHasALineThatSaysWhatClosesIt() {
+    void warnsOfEachOpenPortWithRemedy() {
         for (String kind : List.of("master", "volume server", "filer")) {
             assertThat(of(kind, SecuritySettings.OPEN, false)).as(kind).hasSize(2).allMatch(line -> line.contains("security.toml"));
         }
@@ -24,7 +24,7 @@ class OpenPortsTest {
     }
 
     @Test
-    void whatIsClosedIsNotNamed() {
+    void omitsSecuredPorts() {
         SecuritySettings listed = SecuritySettings.OPEN.withWhiteList("10.0.0.0/8");
         assertThat(of("master", listed, true)).isEmpty();
         assertThat(of("volume server", listed, false)).isEmpty();
@@ -39,7 +39,7 @@ class OpenPortsTest {
     }
 
     @Test
-    void aServerForThisMachineAloneHasNoOpenPorts() {
+    void loopbackServerHasNoOpenPorts() {
         assertThat(OpenPorts.of("filer", List.of(new InetSocketAddress("127.0.0.1", 80), new InetSocketAddress("::1", 80)), 80, 10_080,
                 SecuritySettings.OPEN, false)).isEmpty();
     }

@@ -72,9 +72,9 @@ class ServerTest {
     private Server start(Listeners listeners) throws IOException {
         return Server.start("master", new ServerSettings(HOST, listeners), environment, server -> {
             server.addPart(() -> events.add("store closed"));
-            server.grpc(ServerServiceDefinition.builder("master_pb.Seaweed").addMethod(PING, ServerCalls.asyncUnaryCall((name, answer) -> {
-                answer.onNext(name);
-                answer.onCompleted();
+            server.grpc(ServerServiceDefinition.builder("master_pb.Seaweed").addMethod(PING, ServerCalls.asyncUnaryCall((name, response) -> {
+                response.onNext(name);
+                response.onCompleted();
             }))::build);
             server.http(Routes.builder()
                     .get("/healthz", exchange -> exchange.respond(Response.json(200, "\"" + server.address() + "\"")))
@@ -98,13 +98,13 @@ class ServerTest {
     }
 
     @Test
-    void allPortsAnswerAndTheServerKnowsThem() throws Exception {
+    void servesAndReportsAllPorts() throws Exception {
         Counter.builder().name("samples").register(environment.metrics()).inc();
         try (Server server = start(Listeners.anywhere(HOST).withMetrics(0))) {
             int port = server.address().httpPort();
-            HttpResponse<String> answer = get(port, "/healthz");
-            assertThat(answer.body()).isEqualTo("\"" + server.address() + "\"");
-            assertThat(answer.headers().firstValue("X-Amz-Request-Id")).isPresent();
+            HttpResponse<String> response = get(port, "/healthz");
+            assertThat(response.body()).isEqualTo("\"" + server.address() + "\"");
+            assertThat(response.headers().firstValue("X-Amz-Request-Id")).isPresent();
             assertThat(get(port, "/readyz").body()).isEqualTo("{\"error\":\"404 page not found\"}");
             assertThat(get(server.port("public").orElseThrow(), "/readyz").statusCode()).isEqualTo(204);
             assertThat(get(server.port("metrics").orElseThrow(), "/metrics").body()).contains("samples_total 1.0");
@@ -117,7 +117,7 @@ class ServerTest {
     }
 
     @Test
-    void partsCloseInTheOppositeOrderAndStreamsWhileThePortsAnswer() throws Exception {
+    void closesPartsInReverseAndStreamsBeforePorts() throws Exception {
         Server server = start(Listeners.anywhere(HOST));
         server.reload();
         server.leave();
@@ -131,7 +131,7 @@ class ServerTest {
 
     /** Containers are killed ten seconds after the stop signal. */
     @Test
-    void aStopThatTakesTooLongWaitsForNoRequest() throws Exception {
+    void overdueShutdownSkipsDrain() throws Exception {
         Server server = start(Listeners.anywhere(HOST));
         try (Socket waiting = new Socket(HOST, server.port("public").orElseThrow())) {
             waiting.getOutputStream().write("GET /dir/lookup HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -144,21 +144,21 @@ class ServerTest {
     }
 
     @Test
-    void whiteListAndKeysChangeWhileItRuns() throws Exception {
+    void updatesWhiteListAndKeysAtRuntime() throws Exception {
         try (Server server = start(Listeners.anywhere(HOST))) {
             int port = server.address().httpPort();
             assertThat(get(port, "/dir/status").statusCode()).isEqualTo(204);
             assertThat(get(port, "/cluster/status").body()).isEmpty();
-            server.guardBy(SecuritySettings.OPEN.withWhiteList("10.0.0.0/8").withVolumes(TokenSettings.of("key", "")));
+            server.updateSecurity(SecuritySettings.OPEN.withWhiteList("10.0.0.0/8").withVolumes(TokenSettings.of("key", "")));
             assertThat(get(port, "/dir/status").statusCode()).isEqualTo(401);
             assertThat(get(port, "/cluster/status").body()).contains(".");
-            assertThatThrownBy(() -> server.guardBy(SecuritySettings.OPEN.withWhiteList("nonsense"))).hasMessageContaining("nonsense");
+            assertThatThrownBy(() -> server.updateSecurity(SecuritySettings.OPEN.withWhiteList("nonsense"))).hasMessageContaining("nonsense");
             assertThat(get(port, "/dir/status").statusCode()).as("unchanged").isEqualTo(401);
         }
     }
 
     @Test
-    void whatWasStartedIsClosedWhenAPortIsTaken() throws Exception {
+    void closesStartedPartsWhenPortIsInUse() throws Exception {
         try (Server first = start(Listeners.anywhere(HOST))) {
             Listeners taken = new Listeners(HOST, first.address().httpPort(), 0, HOST, OptionalInt.empty());
             assertThatThrownBy(() -> start(taken)).isInstanceOf(IOException.class)

@@ -22,7 +22,7 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
         private final byte[] bytes;
         private final Flow.Subscriber<? super ByteBuffer> subscriber;
         /** Outstanding demand. The thread that raises it from 0 sends until it drops back to 0. */
-        private final AtomicLong wanted = new AtomicLong();
+        private final AtomicLong demand = new AtomicLong();
         /** Accessed only by the sending thread. */
         private int sent;
         private volatile boolean ended;
@@ -37,10 +37,10 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
         public void request(long count) {
             // No array has more pieces than this, and the cap keeps the sum from overflowing.
             long more = Math.min(count, Integer.MAX_VALUE);
-            if (wanted.getAndAdd(more) > 0) return;
+            if (demand.getAndAdd(more) > 0) return;
             do {
                 sendNext();
-            } while (!ended && wanted.decrementAndGet() > 0);
+            } while (!ended && demand.decrementAndGet() > 0);
         }
 
         private void sendNext() {

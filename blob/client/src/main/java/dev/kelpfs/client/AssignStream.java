@@ -50,21 +50,21 @@ final class AssignStream implements AutoCloseable {
      *     CANCELLED if the stream ended before the master handled the request; any other status is a rejection by the
      *     master
      */
-    AssignResponse ask(AssignRequest request, Duration limit) {
+    AssignResponse send(AssignRequest request, Duration timeout) {
         Session open;
-        CompletableFuture<AssignResponse> answer;
+        CompletableFuture<AssignResponse> response;
         synchronized (this) {
             if (session == null) session = Session.open(this, stubs.get());
             open = session;
-            answer = open.ask(request);
+            response = open.send(request);
         }
         try {
-            AssignResponse given = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            if (given.getError().isEmpty()) return given;
-            throw Status.RESOURCE_EXHAUSTED.withDescription(given.getError()).asRuntimeException();
-        } catch (TimeoutException late) {
-            open.cancel("response timed out after " + limit.toMillis() + " ms");
-            throw Status.DEADLINE_EXCEEDED.withDescription("no response within " + limit.toMillis() + " ms").asRuntimeException();
+            AssignResponse result = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (result.getError().isEmpty()) return result;
+            throw Status.RESOURCE_EXHAUSTED.withDescription(result.getError()).asRuntimeException();
+        } catch (TimeoutException timedOut) {
+            open.cancel("response timed out after " + timeout.toMillis() + " ms");
+            throw Status.DEADLINE_EXCEEDED.withDescription("no response within " + timeout.toMillis() + " ms").asRuntimeException();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw Status.ABORTED.withDescription("interrupted").withCause(interrupted).asRuntimeException();
@@ -112,20 +112,20 @@ final class AssignStream implements AutoCloseable {
             call = stream;
         }
 
-        synchronized CompletableFuture<AssignResponse> ask(AssignRequest request) {
-            CompletableFuture<AssignResponse> answer = new CompletableFuture<>();
+        synchronized CompletableFuture<AssignResponse> send(AssignRequest request) {
+            CompletableFuture<AssignResponse> response = new CompletableFuture<>();
             if (waiting.size() >= MAX_WAITING) {
-                answer.completeExceptionally(
+                response.completeExceptionally(
                         Status.RESOURCE_EXHAUSTED.withDescription(MAX_WAITING + " assign requests are already pending").asRuntimeException());
-                return answer;
+                return response;
             }
             if (sessionEnded || call == null) {
-                answer.completeExceptionally(Status.CANCELLED.withDescription("the stream has ended").asRuntimeException());
-                return answer;
+                response.completeExceptionally(Status.CANCELLED.withDescription("the stream has ended").asRuntimeException());
+                return response;
             }
-            waiting.add(answer);
+            waiting.add(response);
             call.onNext(request);
-            return answer;
+            return response;
         }
 
         void cancel(String reason) {
@@ -140,17 +140,17 @@ final class AssignStream implements AutoCloseable {
         }
 
         @Override
-        public void onNext(AssignResponse answer) {
+        public void onNext(AssignResponse response) {
             CompletableFuture<AssignResponse> next;
             synchronized (this) {
                 next = waiting.poll();
             }
-            if (next != null) next.complete(answer);
+            if (next != null) next.complete(response);
         }
 
         @Override
-        public void onError(Throwable cut) {
-            end(Status.fromThrowable(cut).asRuntimeException());
+        public void onError(Throwable failure) {
+            end(Status.fromThrowable(failure).asRuntimeException());
         }
 
         @Override
@@ -166,9 +166,9 @@ final class AssignStream implements AutoCloseable {
                 left = List.copyOf(waiting);
                 waiting.clear();
             }
-            StatusRuntimeException again = Status.CANCELLED
+            StatusRuntimeException retryable = Status.CANCELLED
                     .withDescription("the stream ended with: " + GrpcStatusText.of(reason.getStatus())).asRuntimeException();
-            for (int i = 0; i < left.size(); i++) left.get(i).completeExceptionally(i == 0 ? reason : again);
+            for (int i = 0; i < left.size(); i++) left.get(i).completeExceptionally(i == 0 ? reason : retryable);
         }
     }
 }

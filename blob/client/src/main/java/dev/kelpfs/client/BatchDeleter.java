@@ -96,8 +96,8 @@ final class BatchDeleter {
         MasterClient.VolumeLookup lookup = masters.locateAll(volumeIds);
         Map<Location, List<FileId>> byServer = new LinkedHashMap<>();
         for (FileId id : ids) {
-            String away = lookup.away().get(id.volume());
-            if (away != null) verdicts.add(id, Verdict.FAILED, away);
+            String unavailable = lookup.unavailable().get(id.volume());
+            if (unavailable != null) verdicts.add(id, Verdict.FAILED, unavailable);
             for (Location server : lookup.found().getOrDefault(id.volume(), List.of())) {
                 byServer.computeIfAbsent(server, same -> new ArrayList<>()).add(id);
             }

@@ -23,9 +23,9 @@ import java.util.Map;
  * constantly open new ones. Thread-safe.
  */
 final class BlockingReads {
-    static final int LEAST_BYTES = 1 << 20;
+    static final int MIN_BYTES = 1 << 20;
 
-    private static final Authenticator NOBODY = new Authenticator() { };
+    private static final Authenticator NO_CREDENTIALS = new Authenticator() { };
     private static final int FIRST_ERROR = 400;
 
     private BlockingReads() {}
@@ -37,9 +37,9 @@ final class BlockingReads {
      * @param idleTimeout maximum gap while reading the body
      * @throws HttpTimeoutException if the response does not start in time
      */
-    static Response get(HttpRequest request, Duration connectTimeout, Duration pause) throws IOException {
+    static Response get(HttpRequest request, Duration connectTimeout, Duration idleTimeout) throws IOException {
         requireNoInterrupt();
-        Duration limit = request.timeout().orElse(pause);
+        Duration limit = request.timeout().orElse(idleTimeout);
         HttpURLConnection connection = (HttpURLConnection) request.uri().toURL().openConnection();
         connection.setConnectTimeout(millis(TimeLimit.shorter(limit, connectTimeout)));
         connection.setReadTimeout(millis(limit));
@@ -47,7 +47,7 @@ final class BlockingReads {
         // Small reads follow redirects too, and the host application may have disabled that globally.
         connection.setInstanceFollowRedirects(true);
         // The host application may have installed a default authenticator for other servers.
-        connection.setAuthenticator(NOBODY);
+        connection.setAuthenticator(NO_CREDENTIALS);
         connection.setRequestProperty("Accept", "*/*");
         request.headers().map().forEach((name, values) -> connection.setRequestProperty(name, values.get(0)));
         try {
@@ -55,11 +55,11 @@ final class BlockingReads {
             InputStream body = status < FIRST_ERROR ? connection.getInputStream() : connection.getErrorStream();
             HttpHeaders headers = headers(connection);
             long length = headers.firstValueAsLong("Content-Length").orElse(-1);
-            InputStream checked = body == null ? InputStream.nullInputStream() : new Body(body, length, limit, pause);
+            InputStream checked = body == null ? InputStream.nullInputStream() : new Body(body, length, limit, idleTimeout);
             return new Response(request, status, headers, checked);
-        } catch (SocketTimeoutException silent) {
+        } catch (SocketTimeoutException timedOut) {
             HttpTimeoutException late = new HttpTimeoutException("no response within " + limit.toMillis() + " ms");
-            late.initCause(silent);
+            late.initCause(timedOut);
             throw late;
         }
     }
@@ -88,16 +88,16 @@ final class BlockingReads {
     static final class Body extends InputStream {
         private final InputStream in;
         private final Duration socketTimeout;
-        private final Duration pause;
+        private final Duration idleTimeout;
         /** Remaining bytes, or -1 if the length is unknown. */
         private long left;
         private boolean closed;
 
-        Body(InputStream in, long length, Duration socketTimeout, Duration pause) {
+        Body(InputStream in, long length, Duration socketTimeout, Duration idleTimeout) {
             this.in = in;
             this.left = length;
             this.socketTimeout = socketTimeout;
-            this.pause = pause;
+            this.idleTimeout = idleTimeout;
         }
 
         @Override
@@ -122,11 +122,11 @@ final class BlockingReads {
                 requireNoInterrupt();
                 try {
                     return in.read(to, offset, length);
-                } catch (SocketTimeoutException silent) {
+                } catch (SocketTimeoutException timedOut) {
                     waited = waited.plus(socketTimeout);
                     // Without a length the body uses chunked encoding, whose reader cannot resume after a timeout.
-                    boolean isOver = left < 0 || waited.compareTo(pause) >= 0;
-                    if (isOver) throw new IOException("no data received for " + waited.toMillis() + " ms", silent);
+                    boolean expired = left < 0 || waited.compareTo(idleTimeout) >= 0;
+                    if (expired) throw new IOException("no data received for " + waited.toMillis() + " ms", timedOut);
                 }
             }
         }

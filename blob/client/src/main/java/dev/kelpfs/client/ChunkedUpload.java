@@ -37,7 +37,7 @@ final class ChunkedUpload {
     private final ClientOptions.Chunks limits;
     private final Executor threads;
     private final Discard discard;
-    private final Semaphore room;
+    private final Semaphore permits;
     private final AtomicReference<@Nullable KelpException> failure = new AtomicReference<>();
     private final List<CompletableFuture<@Nullable Chunk>> chunks = new ArrayList<>();
 
@@ -47,7 +47,7 @@ final class ChunkedUpload {
         this.limits = limits;
         this.threads = threads;
         this.discard = discard;
-        this.room = new Semaphore(limits.parallel());
+        this.permits = new Semaphore(limits.parallel());
     }
 
     /**
@@ -56,9 +56,9 @@ final class ChunkedUpload {
      * @param prefix the first bytes of the content, already read from the stream
      * @param expectedBytes the content length, or -1 if unknown
      */
-    StoredFile store(NewFile file, byte[] begun, InputStream rest, long expectedBytes, LastStep lastStep) throws KelpException {
+    StoredFile store(NewFile file, byte[] prefix, InputStream rest, long expectedBytes, LastStep lastStep) throws KelpException {
         try {
-            long bytes = storeChunks(file, begun, rest, expectedBytes);
+            long bytes = storeChunks(file, prefix, rest, expectedBytes);
             if (expectedBytes >= 0 && bytes != expectedBytes) {
                 throw new KelpException("the content ended after " + bytes + " bytes, expected " + expectedBytes + "; it must not change during the upload");
             }
@@ -71,9 +71,9 @@ final class ChunkedUpload {
         }
     }
 
-    private long storeChunks(NewFile file, byte[] begun, InputStream rest, long expectedBytes) throws KelpException {
+    private long storeChunks(NewFile file, byte[] prefix, InputStream rest, long expectedBytes) throws KelpException {
         long offset = 0;
-        byte[] next = begun.length > 0 ? begun : read(rest, offset, expectedBytes);
+        byte[] next = prefix.length > 0 ? prefix : read(rest, offset, expectedBytes);
         while (next.length > 0 && failure.get() == null) {
             begin(file, next, offset);
             offset += next.length;
@@ -87,7 +87,7 @@ final class ChunkedUpload {
 
     private void begin(NewFile file, byte[] part, long offset) throws KelpException {
         try {
-            room.acquire();
+            permits.acquire();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             awaitAll();
@@ -113,7 +113,7 @@ final class ChunkedUpload {
             failure.compareAndSet(null, new KelpException("failed to store a chunk: " + bug, bug));
             return null;
         } finally {
-            room.release();
+            permits.release();
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
  * @param tls the TLS settings
  */
 public record ClientOptions(
-        List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior habits, Ticker ticker,
+        List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior behavior, Ticker ticker,
         ClientTls tls) {
     /**
      * Controls how large files are split.
@@ -53,14 +53,14 @@ public record ClientOptions(
      */
     public record Behavior(
             boolean follow, boolean assignByStream, boolean publicUrls, String dataCenter, boolean readDeleted, String filer,
-            boolean sharesPatience) {
-        static final Behavior USUAL = new Behavior(true, false, false, "", false, "", false);
+            boolean sharesRetryTimeout) {
+        static final Behavior DEFAULT = new Behavior(true, false, false, "", false, "", false);
     }
 
     private static final int MAX_PARALLEL = 64;
-    private static final Duration ONE_QUESTION = Duration.ofSeconds(3);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     /** Time allowed for master failover. SeaweedFS masters need up to eleven seconds, and Kelp masters one or two. */
-    private static final Duration FAILOVER = Duration.ofSeconds(12);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(12);
     private static final Chunks DEFAULT_CHUNKS = new Chunks(4 << 20, 4);
 
     public ClientOptions {
@@ -73,14 +73,14 @@ public record ClientOptions(
 
     /** Creates options without TLS. */
     public ClientOptions(
-            List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior habits, Ticker ticker) {
-        this(masters, retryTimeout, requestTimeout, chunks, habits, ticker, ClientTls.NONE);
+            List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior behavior, Ticker ticker) {
+        this(masters, retryTimeout, requestTimeout, chunks, behavior, ticker, ClientTls.NONE);
     }
 
     /** Returns the defaults, which match SeaweedFS clients: 30 seconds of retries and 4 MiB chunks. */
     public static ClientOptions of(List<ServerAddress> masters) {
         return new ClientOptions(
-                masters, Duration.ofSeconds(30), Duration.ofSeconds(60), DEFAULT_CHUNKS, Behavior.USUAL, Ticker.system());
+                masters, Duration.ofSeconds(30), Duration.ofSeconds(60), DEFAULT_CHUNKS, Behavior.DEFAULT, Ticker.system());
     }
 
     public static ClientOptions of(ServerAddress... masters) {
@@ -88,49 +88,49 @@ public record ClientOptions(
     }
 
     /** Sets how long operations are retried; zero tries each server once. */
-    public ClientOptions withRetryTimeout(Duration limit) {
-        return new ClientOptions(masters, limit, requestTimeout, chunks, habits, ticker, tls);
+    public ClientOptions withRetryTimeout(Duration timeout) {
+        return new ClientOptions(masters, timeout, requestTimeout, chunks, behavior, ticker, tls);
     }
 
-    public ClientOptions withRequestTimeout(Duration limit) {
-        return new ClientOptions(masters, retryTimeout, limit, chunks, habits, ticker, tls);
+    public ClientOptions withRequestTimeout(Duration timeout) {
+        return new ClientOptions(masters, retryTimeout, timeout, chunks, behavior, ticker, tls);
     }
 
     /** Sets the chunk size, above which files are split; 0 disables chunking. */
     public ClientOptions withChunksOf(int bytes) {
         return new ClientOptions(
-                masters, retryTimeout, requestTimeout, new Chunks(bytes, chunks.parallel()), habits, ticker, tls);
+                masters, retryTimeout, requestTimeout, new Chunks(bytes, chunks.parallel()), behavior, ticker, tls);
     }
 
     public ClientOptions withParallelChunks(int parallel) {
         return new ClientOptions(
-                masters, retryTimeout, requestTimeout, new Chunks(chunks.bytes(), parallel), habits, ticker, tls);
+                masters, retryTimeout, requestTimeout, new Chunks(chunks.bytes(), parallel), behavior, ticker, tls);
     }
 
     /** Looks up volumes on demand instead of following the master. Suited to short-lived applications. */
     public ClientOptions withoutFollowing() {
         return with(new Behavior(
-                false, habits.assignByStream(), habits.publicUrls(), habits.dataCenter(), habits.readDeleted(), habits.filer(),
-                habits.sharesPatience()));
+                false, behavior.assignByStream(), behavior.publicUrls(), behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
+                behavior.sharesRetryTimeout()));
     }
 
     public ClientOptions withAssignByStream() {
         return with(new Behavior(
-                habits.follow(), true, habits.publicUrls(), habits.dataCenter(), habits.readDeleted(), habits.filer(),
-                habits.sharesPatience()));
+                behavior.follow(), true, behavior.publicUrls(), behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
+                behavior.sharesRetryTimeout()));
     }
 
     public ClientOptions withPublicUrls() {
         return with(new Behavior(
-                habits.follow(), habits.assignByStream(), true, habits.dataCenter(), habits.readDeleted(), habits.filer(),
-                habits.sharesPatience()));
+                behavior.follow(), behavior.assignByStream(), true, behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
+                behavior.sharesRetryTimeout()));
     }
 
     /** Prefers servers in the given data center for reads. */
     public ClientOptions near(String dataCenter) {
         return with(new Behavior(
-                habits.follow(), habits.assignByStream(), habits.publicUrls(), dataCenter, habits.readDeleted(), habits.filer(),
-                habits.sharesPatience()));
+                behavior.follow(), behavior.assignByStream(), behavior.publicUrls(), dataCenter, behavior.readDeleted(), behavior.filer(),
+                behavior.sharesRetryTimeout()));
     }
 
     /**
@@ -139,16 +139,16 @@ public record ClientOptions(
      */
     public ClientOptions withDeletedFiles() {
         return with(new Behavior(
-                habits.follow(), habits.assignByStream(), habits.publicUrls(), habits.dataCenter(), true, habits.filer(),
-                habits.sharesPatience()));
+                behavior.follow(), behavior.assignByStream(), behavior.publicUrls(), behavior.dataCenter(), true, behavior.filer(),
+                behavior.sharesRetryTimeout()));
     }
 
     /**
      * Tries each master once, for at most three seconds. Intended for probes where "no master is reachable" is a valid
      * result.
      */
-    public ClientOptions askingOnce() {
-        return withoutFollowing().withRetryTimeout(Duration.ZERO).withRequestTimeout(ONE_QUESTION);
+    public ClientOptions withSingleAttempt() {
+        return withoutFollowing().withRetryTimeout(Duration.ZERO).withRequestTimeout(PROBE_TIMEOUT);
     }
 
     /**
@@ -156,8 +156,8 @@ public record ClientOptions(
      * later in an outage.
      */
     public ClientOptions forServer() {
-        return withRetryTimeout(FAILOVER).with(new Behavior(
-                habits.follow(), habits.assignByStream(), habits.publicUrls(), habits.dataCenter(), habits.readDeleted(), habits.filer(),
+        return withRetryTimeout(FAILOVER_TIMEOUT).with(new Behavior(
+                behavior.follow(), behavior.assignByStream(), behavior.publicUrls(), behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
                 true));
     }
 
@@ -167,12 +167,12 @@ public record ClientOptions(
      */
     public ClientOptions through(ServerAddress filer) {
         return with(new Behavior(
-                false, false, false, habits.dataCenter(), habits.readDeleted(), filer.http(), habits.sharesPatience()));
+                false, false, false, behavior.dataCenter(), behavior.readDeleted(), filer.http(), behavior.sharesRetryTimeout()));
     }
 
     /** Sets the TLS settings, for clusters that require encrypted connections. */
     public ClientOptions withTls(ClientTls changed) {
-        return new ClientOptions(masters, retryTimeout, requestTimeout, chunks, habits, ticker, changed);
+        return new ClientOptions(masters, retryTimeout, requestTimeout, chunks, behavior, ticker, changed);
     }
 
     private ClientOptions with(Behavior other) {

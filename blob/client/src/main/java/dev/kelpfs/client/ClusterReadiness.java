@@ -24,9 +24,9 @@ import java.util.function.Supplier;
  */
 public final class ClusterReadiness implements Supplier<Optional<String>> {
     /** How long a result is cached. Probes are unauthenticated and must not put load on the masters. */
-    private static final Duration VALID = Duration.ofSeconds(2);
-    private static final int MOST_ASKED = 3;
-    private static final int SECONDS_FOR_ANSWER = 1;
+    private static final Duration CACHE_TTL = Duration.ofSeconds(2);
+    private static final int MAX_PROBED = 3;
+    private static final int PING_TIMEOUT_SECONDS = 1;
 
     private final KelpClient masters;
     private final RpcChannels channels;
@@ -55,7 +55,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     /** Returns the reason that no file data can be served, or empty if some can. */
     @Override
     public synchronized Optional<String> get() {
-        if (!isChecked || ticker.since(checkedNanos).compareTo(VALID) > 0) {
+        if (!isChecked || ticker.since(checkedNanos).compareTo(CACHE_TTL) > 0) {
             problem = check();
             checkedNanos = ticker.nanos();
             isChecked = true;
@@ -66,12 +66,12 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     @GuardedBy("this")
     private Optional<String> check() {
         try {
-            volumeServers = masters.ask("listing volume servers", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
+            volumeServers = masters.callLeader("listing volume servers", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
                     .getTopologyInfo().getDataCenterInfosList().stream().map(DataCenterInfo::getRackInfosList).flatMap(List::stream)
                     .map(RackInfo::getDataNodeInfosList).flatMap(List::stream).map(ClusterReadiness::address).toList();
             return volumeServers.isEmpty() ? Optional.of("no volume server is connected to the masters") : Optional.empty();
-        } catch (KelpException silent) {
-            boolean canRead = volumeServers.stream().limit(MOST_ASKED).anyMatch(this::responds);
+        } catch (KelpException noMaster) {
+            boolean canRead = volumeServers.stream().limit(MAX_PROBED).anyMatch(this::responds);
             return canRead ? Optional.empty() : Optional.of("no master or volume server is responding");
         }
     }
@@ -82,10 +82,10 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
 
     private boolean responds(ServerAddress server) {
         try {
-            VolumeServerGrpc.newBlockingStub(channels.to(server)).withDeadlineAfter(SECONDS_FOR_ANSWER, TimeUnit.SECONDS)
+            VolumeServerGrpc.newBlockingStub(channels.to(server)).withDeadlineAfter(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .ping(PingRequest.getDefaultInstance());
             return true;
-        } catch (StatusRuntimeException away) {
+        } catch (StatusRuntimeException unreachable) {
             return false;
         }
     }

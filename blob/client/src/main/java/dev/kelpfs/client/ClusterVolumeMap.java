@@ -28,10 +28,10 @@ public final class ClusterVolumeMap implements AutoCloseable {
      * @param found the servers of each volume, at least one each
      * @param unavailable the reason, for each volume that exists but is currently unreachable
      */
-    public record LookupResult(Map<VolumeId, List<Location>> found, Map<VolumeId, String> away) {
+    public record LookupResult(Map<VolumeId, List<Location>> found, Map<VolumeId, String> unavailable) {
         public LookupResult {
             found = Map.copyOf(found);
-            away = Map.copyOf(away);
+            unavailable = Map.copyOf(unavailable);
         }
     }
 
@@ -65,9 +65,9 @@ public final class ClusterVolumeMap implements AutoCloseable {
 
     /** Like {@link #follow}, but registers as a member of a group. */
     public static ClusterVolumeMap register(ClientOptions options, Member self, RpcChannels channels) {
-        ClusterVolumeMap made = new ClusterVolumeMap(options, self, channels);
-        made.follower.start();
-        return made;
+        ClusterVolumeMap created = new ClusterVolumeMap(options, self, channels);
+        created.follower.start();
+        return created;
     }
 
     /** Returns the known servers of a volume without blocking. */
@@ -80,9 +80,9 @@ public final class ClusterVolumeMap implements AutoCloseable {
      *
      * @throws KelpException if no master responded within the configured {@code retryTimeout}
      */
-    public LookupResult ask(Collection<VolumeId> volumes) throws KelpException {
+    public LookupResult lookUp(Collection<VolumeId> volumes) throws KelpException {
         MasterClient.VolumeLookup lookup = masters.locateAll(volumes);
-        return new LookupResult(lookup.found(), lookup.away());
+        return new LookupResult(lookup.found(), lookup.unavailable());
     }
 
     /** Returns whether a leader has sent all its locations. Remains true while no master is reachable. */

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
  */
 final class FailedWriteReporter {
     private static final int MAX_RUNNING = 4;
-    private static final int LIMIT_SECONDS = 2;
-    private static final Duration SPACING = Duration.ofSeconds(1);
+    private static final int TIMEOUT_SECONDS = 2;
+    private static final Duration MIN_REPORT_INTERVAL = Duration.ofSeconds(1);
     private static final int SERVER_ERRORS = 500;
 
     private final Supplier<ServerAddress> master;
@@ -59,14 +59,14 @@ final class FailedWriteReporter {
         ServerAddress to = master.get();
         if (unsupportedMasters.contains(to.http()) || !isDue(server.url())) return;
         if (!permits.tryAcquire()) return;
-        MastersGrpc.newStub(channels.to(to)).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
+        MastersGrpc.newStub(channels.to(to)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .reportFailedWrite(FailedWrite.newBuilder().setServer(server.url()).build(), new Reporting(to));
     }
 
     private boolean isDue(String url) {
         long now = ticker.nanos();
         synchronized (reported) {
-            reported.values().removeIf(then -> now - then >= SPACING.toNanos());
+            reported.values().removeIf(then -> now - then >= MIN_REPORT_INTERVAL.toNanos());
             return reported.putIfAbsent(url, now) == null;
         }
     }

@@ -36,14 +36,14 @@ final class FileDeletes {
      */
     boolean delete(FileId id) throws KelpException {
         long startNanos = options.ticker().nanos();
-        RetryPolicy rule = new RetryPolicy(options.retryTimeout());
+        RetryPolicy retry = new RetryPolicy(options.retryTimeout());
         for (int round = 1; ; round++) {
             try {
                 // After a failed round, a replica may have been deleted even though no server reported it.
                 return deleteWithRetry(id, round > 1);
             } catch (KelpException failed) {
                 Optional<Duration> wait = failed.isOverload()
-                        ? rule.waitAfter(round, options.ticker().since(startNanos)) : Optional.empty();
+                        ? retry.waitAfter(round, options.ticker().since(startNanos)) : Optional.empty();
                 if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
                 Sleeper.of(wait.get(), "delete of " + id);
             }
@@ -58,7 +58,7 @@ final class FileDeletes {
             boolean deleted = false;
             for (Location server : servers) {
                 try {
-                    deleted |= askOne(id, server);
+                    deleted |= deleteOn(id, server);
                     if (deleted && !anyFailure && failure.isEmpty()) return true;
                 } catch (KelpException failed) {
                     if (failed.isFinal() || Thread.currentThread().isInterrupted()) throw failed;
@@ -85,18 +85,18 @@ final class FileDeletes {
      *
      * @return false if that server does not have it
      */
-    private boolean askOne(FileId id, Location server) throws KelpException {
-        try (Response answer = sendWithTokenIfNeeded(id, server)) {
-            if (!answer.isOk() && answer.status() != NOT_FOUND) throw answer.refusal();
-            return answer.isOk();
+    private boolean deleteOn(FileId id, Location server) throws KelpException {
+        try (Response response = sendWithTokenIfNeeded(id, server)) {
+            if (!response.isOk() && response.status() != NOT_FOUND) throw response.toException();
+            return response.isOk();
         }
     }
 
     private Response sendWithTokenIfNeeded(FileId id, Location server) throws KelpException {
         String token = tokens.toWrite(id);
-        Response answer = send(id, server, token);
-        if (answer.status() != UNAUTHORIZED || !token.isEmpty()) return answer;
-        answer.close();
+        Response response = send(id, server, token);
+        if (response.status() != UNAUTHORIZED || !token.isEmpty()) return response;
+        response.close();
         tokens.requireForWrites();
         return send(id, server, tokens.toWrite(id));
     }

@@ -25,13 +25,13 @@ final class FileDownloads {
     private static final int RANGE_NOT_SATISFIABLE = 416;
     /** Steps that follow the first round: a lookup and the second round. */
     private static final int LATER_STEPS = 2;
-    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration INITIAL_LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
     private final VolumeLocations locations;
     private final VolumeServerClient volumes;
     private final TokenProvider tokens;
     private final ClientOptions options;
-    private final SilentServers silent;
+    private final UnresponsiveServers unresponsive;
     private final LongFunction<Duration> withoutMaster;
 
     /**
@@ -48,7 +48,7 @@ final class FileDownloads {
         this.locations = locations;
         this.volumes = volumes;
         this.tokens = tokens;
-        this.silent = new SilentServers(options.ticker());
+        this.unresponsive = new UnresponsiveServers(options.ticker());
     }
 
     /**
@@ -57,38 +57,38 @@ final class FileDownloads {
      * @param range the bytes to read, or empty for the whole file
      */
     Optional<FileContent> open(FileId id, Optional<ByteRange> range) throws KelpException {
-        Optional<Response> found = ask(id, "GET", range);
+        Optional<Response> found = fetch(id, "GET", range);
         if (found.isEmpty()) return Optional.empty();
-        Response answer = found.get();
-        OptionalLong bodyBytes = FileInfoHeaders.bodyBytes(answer.headers());
-        boolean part = answer.status() == 206;
-        OptionalLong whole = part ? FileInfoHeaders.wholeBytes(answer.headers()) : bodyBytes;
-        long offset = part ? FileInfoHeaders.offset(answer.headers()) : 0;
-        FileInfo info = FileInfoHeaders.info(answer.headers(), whole);
+        Response response = found.get();
+        OptionalLong bodyBytes = FileInfoHeaders.bodyBytes(response.headers());
+        boolean part = response.status() == 206;
+        OptionalLong whole = part ? FileInfoHeaders.wholeBytes(response.headers()) : bodyBytes;
+        long offset = part ? FileInfoHeaders.offset(response.headers()) : 0;
+        FileInfo info = FileInfoHeaders.info(response.headers(), whole);
         boolean isWhole = offset == 0 && bodyBytes.equals(whole);
         ResumableInputStream body = new ResumableInputStream(
-                answer.body(), offset, bodyBytes, isWhole, info.etag(), rest -> ask(id, "GET", Optional.of(rest)));
+                response.body(), offset, bodyBytes, isWhole, info.etag(), rest -> fetch(id, "GET", Optional.of(rest)));
         return Optional.of(new FileContent(info, offset, bodyBytes, body));
     }
 
     Optional<FileInfo> info(FileId id) throws KelpException {
-        Optional<Response> found = ask(id, "HEAD", Optional.empty());
+        Optional<Response> found = fetch(id, "HEAD", Optional.empty());
         if (found.isEmpty()) return Optional.empty();
-        try (Response answer = found.get()) {
-            return Optional.of(FileInfoHeaders.info(answer.headers(), FileInfoHeaders.bodyBytes(answer.headers())));
+        try (Response response = found.get()) {
+            return Optional.of(FileInfoHeaders.info(response.headers(), FileInfoHeaders.bodyBytes(response.headers())));
         }
     }
 
-    private Optional<Response> ask(FileId id, String method, Optional<ByteRange> range) throws KelpException {
+    private Optional<Response> fetch(FileId id, String method, Optional<ByteRange> range) throws KelpException {
         long startNanos = options.ticker().nanos();
         Read read = new Read(id, method, range, TimeLimit.ofRead(options));
-        RetryPolicy rule = new RetryPolicy(options.retryTimeout());
+        RetryPolicy retry = new RetryPolicy(options.retryTimeout());
         for (int round = 1; ; round++) {
             try {
                 return requestWithRetry(read);
             } catch (KelpException failed) {
-                Optional<Duration> wait = failed.isOverload() ? rule.waitAfter(round, options.ticker().since(startNanos))
-                        : read.isWithoutMaster ? rule.waitAfter(round, withoutMaster.apply(startNanos)) : Optional.empty();
+                Optional<Duration> wait = failed.isOverload() ? retry.waitAfter(round, options.ticker().since(startNanos))
+                        : read.isWithoutMaster ? retry.waitAfter(round, withoutMaster.apply(startNanos)) : Optional.empty();
                 if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
                 Sleeper.of(wait.get(), "read of " + id);
             }
@@ -102,7 +102,7 @@ final class FileDownloads {
         final Optional<ByteRange> range;
         final TimeLimit time;
         /** Timeout for the next master lookup. It grows, so that a slow master eventually succeeds. */
-        Duration patience = FIRST_PATIENCE;
+        Duration lookupTimeout = INITIAL_LOOKUP_TIMEOUT;
         /** True if the last round reached no master, so the known servers were tried twice. */
         boolean isWithoutMaster;
 
@@ -117,18 +117,18 @@ final class FileDownloads {
     private Optional<Response> requestWithRetry(Read read) throws KelpException {
         VolumeId volume = read.id.volume();
         read.isWithoutMaster = false;
-        List<Location> known = silent.last(locations.find(volume, read.time));
+        List<Location> known = unresponsive.deprioritize(locations.find(volume, read.time));
         if (known.isEmpty()) return Optional.empty();
         List<KelpException> failures = new ArrayList<>();
-        Response answer = askAll(read, known, LATER_STEPS, failures);
-        if (answer != null) return Optional.of(answer);
-        List<Location> now = silent.last(currentServers(read, known, !failures.isEmpty()));
+        Response response = tryServers(read, known, LATER_STEPS, failures);
+        if (response != null) return Optional.of(response);
+        List<Location> now = unresponsive.deprioritize(currentServers(read, known, !failures.isEmpty()));
         // If no server has the file, a second round only helps if the volume's locations have changed.
         boolean retry = !failures.isEmpty() || !sameServers(known, now);
         if (retry) {
             failures.clear();
-            answer = askAll(read, now, 0, failures);
-            if (answer != null) return Optional.of(answer);
+            response = tryServers(read, now, 0, failures);
+            if (response != null) return Optional.of(response);
         }
         if (failures.isEmpty() && !read.isWithoutMaster) return Optional.empty();
         if (failures.isEmpty()) {
@@ -147,9 +147,9 @@ final class FileDownloads {
      */
     private List<Location> currentServers(Read read, List<Location> known, boolean hasFailures) throws KelpException {
         if (!hasFailures) return locations.refresh(read.id.volume(), read.time);
-        Optional<List<Location>> now = locations.refreshIfAnswered(read.id.volume(), read.time.atMost(read.patience));
+        Optional<List<Location>> now = locations.tryRefresh(read.id.volume(), read.time.atMost(read.lookupTimeout));
         read.isWithoutMaster = now.isEmpty();
-        read.patience = TimeLimit.shorter(read.patience.plus(read.patience), TimeLimit.SILENCE);
+        read.lookupTimeout = TimeLimit.shorter(read.lookupTimeout.plus(read.lookupTimeout), TimeLimit.IDLE_TIMEOUT);
         return now.orElse(known);
     }
 
@@ -164,53 +164,53 @@ final class FileDownloads {
      * @param failures collects the errors of servers that failed
      * @return null if no server has the file
      */
-    private @Nullable Response askAll(Read read, List<Location> servers, int laterSteps, List<KelpException> failures)
+    private @Nullable Response tryServers(Read read, List<Location> servers, int laterSteps, List<KelpException> failures)
             throws KelpException {
         int steps = servers.size() + laterSteps;
         for (Location server : servers) {
-            Response answer;
+            Response response;
             try {
-                answer = askOne(read, server, read.time.share(steps--, options.requestTimeout()));
+                response = tryServer(read, server, read.time.share(steps--, options.requestTimeout()));
             } catch (KelpException failed) {
                 if (Thread.currentThread().isInterrupted()) throw failed;
                 failures.add(failed);
                 continue;
             }
-            if (answer.isOk()) return answer;
-            if (answer.status() == RANGE_NOT_SATISFIABLE) throw answer.refusal();
-            if (answer.status() == NOT_FOUND) answer.close();
-            else failures.add(answer.refusal());
+            if (response.isOk()) return response;
+            if (response.status() == RANGE_NOT_SATISFIABLE) throw response.toException();
+            if (response.status() == NOT_FOUND) response.close();
+            else failures.add(response.toException());
         }
         return null;
     }
 
-    private Response askOne(Read read, Location server, Duration limit) throws KelpException {
+    private Response tryServer(Read read, Location server, Duration limit) throws KelpException {
         String token = tokens.toRead(read.id, read.time);
-        Response answer = send(read, server, token, limit);
-        if (answer.status() != UNAUTHORIZED) return answer;
+        Response response = send(read, server, token, limit);
+        if (response.status() != UNAUTHORIZED) return response;
         Optional<String> other;
         try {
             other = tokens.toReadAfter(token, read.id, read.time);
         } catch (KelpException noToken) {
-            answer.close();
+            response.close();
             throw noToken;
         }
-        if (other.isEmpty()) return answer;
-        answer.close();
+        if (other.isEmpty()) return response;
+        response.close();
         return send(read, server, other.get(), limit);
     }
 
     private Response send(Read read, Location server, String token, Duration limit) throws KelpException {
-        String target = options.habits().readDeleted() ? read.id + "?readDeleted=true" : read.id.toString();
+        String target = options.behavior().readDeleted() ? read.id + "?readDeleted=true" : read.id.toString();
         HttpRequest.Builder request = volumes.request(server, target, token).timeout(limit);
         read.range.ifPresent(bytes -> request.header("Range", "bytes=" + bytes.header()));
         try {
-            boolean large = read.range.filter(range -> range.hasAtLeast(BlockingReads.LEAST_BYTES)).isPresent();
-            Response answer = volumes.send(request.method(read.method, HttpRequest.BodyPublishers.noBody()).build(), large);
-            silent.remove(server.url());
-            return answer;
+            boolean large = read.range.filter(range -> range.hasAtLeast(BlockingReads.MIN_BYTES)).isPresent();
+            Response response = volumes.send(request.method(read.method, HttpRequest.BodyPublishers.noBody()).build(), large);
+            unresponsive.remove(server.url());
+            return response;
         } catch (KelpException failed) {
-            if (failed.getCause() instanceof HttpTimeoutException) silent.add(server.url());
+            if (failed.getCause() instanceof HttpTimeoutException) unresponsive.add(server.url());
             throw failed;
         }
     }

@@ -33,7 +33,7 @@ final class FileInfoHeaders {
         if (headers.firstValue("Content-Encoding").isPresent()) return OptionalLong.empty();
         try {
             return headers.firstValueAsLong("Content-Length");
-        } catch (NumberFormatException nonsense) {
+        } catch (NumberFormatException malformed) {
             return OptionalLong.empty();
         }
     }
@@ -47,9 +47,9 @@ final class FileInfoHeaders {
     /** Returns the file offset of a partial response, or 0 for a full response. */
     static long offset(HttpHeaders headers) {
         String range = headers.firstValue("Content-Range").orElse("");
-        int blank = range.indexOf(' ');
+        int space = range.indexOf(' ');
         int dash = range.indexOf('-');
-        return blank < 0 || dash < blank ? 0 : number(range.substring(blank + 1, dash)).orElse(0);
+        return space < 0 || dash < space ? 0 : number(range.substring(space + 1, dash)).orElse(0);
     }
 
     private static OptionalLong number(String text) {
@@ -65,7 +65,7 @@ final class FileInfoHeaders {
             return text.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text)));
-        } catch (DateTimeParseException nonsense) {
+        } catch (DateTimeParseException malformed) {
             return Optional.empty();
         }
     }

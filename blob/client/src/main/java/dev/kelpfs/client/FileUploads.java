@@ -15,11 +15,11 @@ import java.util.random.RandomGenerator;
  * blocks.
  */
 final class FileUploads {
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
     private static final int UNAUTHORIZED = 401;
     /** The first attempt gets only a fraction of the time, leaving enough to fail over to another server. */
-    private static final int STEPS_AT_FIRST = 3;
-    private static final Duration DISCARD_LIMIT = Duration.ofSeconds(5);
+    private static final int FIRST_ATTEMPT_DIVISOR = 3;
+    private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(5);
 
     private final MasterClient masters;
     private final VolumeServerClient volumes;
@@ -100,14 +100,14 @@ final class FileUploads {
 
     private Duration timeFor(int attempt, TimeLimit time) {
         boolean mayRepeat = attempt == 1 && !options.retryTimeout().isZero();
-        return time.share(mayRepeat ? STEPS_AT_FIRST : 1, options.requestTimeout());
+        return time.share(mayRepeat ? FIRST_ATTEMPT_DIVISOR : 1, options.requestTimeout());
     }
 
     private void waitOrThrow(int attempt, long startNanos, KelpException failed, String what) throws KelpException {
         // An unresponsive first server may have used up the whole retry timeout, but others may be healthy.
         Duration elapsed = attempt == 1 ? Duration.ZERO : options.ticker().since(startNanos);
         Optional<Duration> wait = new RetryPolicy(options.retryTimeout()).waitAfter(attempt, elapsed);
-        if (attempt >= TRIES || wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
+        if (attempt >= MAX_ATTEMPTS || wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
         Sleeper.of(wait.get(), what);
     }
 
@@ -117,10 +117,10 @@ final class FileUploads {
      * @param wait the server's time budget, excluding transfer time
      */
     private StoredFile send(Piece piece, Assignment assignment, Location server, Duration wait) throws KelpException {
-        try (Response answer = sendWithRetry(request(piece, assignment, server, wait))) {
-            if (!answer.isOk()) throw answer.refusal();
+        try (Response response = sendWithRetry(request(piece, assignment, server, wait))) {
+            if (!response.isOk()) throw response.toException();
             String url = volumes.addressOf(server) + "/" + assignment.path();
-            return new StoredFile(assignment.id(), piece.content.bytes(), answer.etag(), url, 0);
+            return new StoredFile(assignment.id(), piece.content.bytes(), response.etag(), url, 0);
         } catch (KelpException failed) {
             reports.failed(server, failed);
             throw failed;
@@ -130,10 +130,10 @@ final class FileUploads {
     private Response sendWithRetry(HttpRequest request) throws KelpException {
         try {
             return volumes.send(request);
-        } catch (KelpException noAnswer) {
-            Throwable cause = noAnswer.getCause();
+        } catch (KelpException noResponse) {
+            Throwable cause = noResponse.getCause();
             boolean connectionLost = !(cause instanceof HttpTimeoutException) && !(cause instanceof ConnectException);
-            if (!connectionLost || Thread.currentThread().isInterrupted()) throw noAnswer;
+            if (!connectionLost || Thread.currentThread().isInterrupted()) throw noResponse;
             // Usually the server has just closed an idle connection.
             return volumes.send(request);
         }
@@ -167,7 +167,7 @@ final class FileUploads {
         for (Location server : assignment.servers()) {
             try {
                 HttpRequest request = volumes.request(server, assignment.path(), assignment.token())
-                        .timeout(TimeLimit.shorter(options.requestTimeout(), DISCARD_LIMIT)).DELETE().build();
+                        .timeout(TimeLimit.shorter(options.requestTimeout(), DISCARD_TIMEOUT)).DELETE().build();
                 volumes.send(request).close();
                 return;
             } catch (KelpException unreachable) {

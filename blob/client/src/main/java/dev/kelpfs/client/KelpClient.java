@@ -61,10 +61,10 @@ public final class KelpClient implements AutoCloseable {
         this.channels = new RpcChannels(runtime, options.tls());
         VolumeLocationMap map = new VolumeLocationMap(MAX_FOLLOWED_VOLUMES);
         KeepConnectedRequest hello =
-                KeepConnectedRequest.newBuilder().setClientType("client").setDataCenter(options.habits().dataCenter()).build();
+                KeepConnectedRequest.newBuilder().setClientType("client").setDataCenter(options.behavior().dataCenter()).build();
         this.follower = new MasterFollower(options.masters(), channels, map, hello, KelpPeerHeader.announced(), options.ticker());
         this.masters = new MasterClient(options, channels, follower);
-        String filer = options.habits().filer();
+        String filer = options.behavior().filer();
         VolumeLocations.LookUp throughFiler = (volume, time) ->
                 new MasterClient.VolumeLookup(Map.of(volume, List.of(new Location(filer, filer, 0, ""))), Map.of());
         this.locations = new VolumeLocations(options, map, filer.isEmpty() ? masters::locate : throughFiler, random);
@@ -218,8 +218,8 @@ public final class KelpClient implements AutoCloseable {
      * @throws KelpException if no master responded within the client's retry timeout, or the request was rejected; the
      *     cause is then the gRPC status
      */
-    public <A> A ask(String what, Function<SeaweedBlockingStub, A> call) throws KelpException {
-        return masters.ask(what, call);
+    public <A> A callLeader(String description, Function<SeaweedBlockingStub, A> call) throws KelpException {
+        return masters.invoke(description, call);
     }
 
     /**
@@ -247,15 +247,15 @@ public final class KelpClient implements AutoCloseable {
      * at startup so that they can read every file during a master outage.
      */
     public void follow() {
-        if (options.habits().follow() && following.compareAndSet(false, true)) follower.start();
+        if (options.behavior().follow() && following.compareAndSet(false, true)) follower.start();
     }
 
     private StoredFile store(NewFile file, Placement placement, ChunkedUpload.LastStep step) throws KelpException {
         int limit = options.chunks().bytes() == 0 ? Integer.MAX_VALUE - 8 : options.chunks().bytes();
         if (file.content() instanceof Content.Once once) {
-            byte[] begun = read(once.in(), limit, file.name());
-            if (begun.length < limit) return inOnePiece(file, new Content.InMemory(begun), step);
-            return chunked(placement).store(file, begun, once.in(), -1, step);
+            byte[] prefix = read(once.in(), limit, file.name());
+            if (prefix.length < limit) return inOnePiece(file, new Content.InMemory(prefix), step);
+            return chunked(placement).store(file, prefix, once.in(), -1, step);
         }
         Content.Repeatable content = (Content.Repeatable) file.content();
         boolean onePiece = options.chunks().bytes() == 0 || content.bytes() <= limit;

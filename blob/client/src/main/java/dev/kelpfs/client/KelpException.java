@@ -23,7 +23,7 @@ public class KelpException extends IOException {
         /** No master served the request in time, or none of a volume's servers is connected. A retry may succeed. */
         UNAVAILABLE,
         /** The cluster has no capacity for this data. Add a volume server or disk, or delete data. */
-        NO_ROOM,
+        NO_SPACE,
         OTHER
     }
 
@@ -45,13 +45,13 @@ public class KelpException extends IOException {
      *
      * @param description the master's error message
      */
-    static KelpException refused(String message, @Nullable Throwable cause, ErrorCode code, String said) {
+    static KelpException rejected(String message, @Nullable Throwable cause, ErrorCode code, String description) {
         Reason reason = switch (code) {
-            case NO_SPACE -> Reason.NO_ROOM;
+            case NO_SPACE -> Reason.NO_SPACE;
             case CLUSTER_UNAVAILABLE -> Reason.UNAVAILABLE;
             default -> Reason.OTHER;
         };
-        return new KelpException(message, cause, reason, reason == Reason.NO_ROOM ? ServerAddress.hideIn(said) : "");
+        return new KelpException(message, cause, reason, reason == Reason.NO_SPACE ? ServerAddress.redact(description) : "");
     }
 
     KelpException(String message, int httpStatus) {

@@ -34,7 +34,7 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
         FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
         try {
             channel.position(offset);
-            return new UpTo(Channels.newInputStream(channel), bytes - offset);
+            return new LimitedStream(Channels.newInputStream(channel), bytes - offset);
         } catch (IOException failed) {
             channel.close();
             throw failed;
@@ -42,10 +42,10 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
     }
 
     /** Limits a stream to a number of bytes. */
-    private static final class UpTo extends FilterInputStream {
+    private static final class LimitedStream extends FilterInputStream {
         private long left;
 
-        UpTo(InputStream in, long bytes) {
+        LimitedStream(InputStream in, long bytes) {
             super(in);
             this.left = bytes;
         }

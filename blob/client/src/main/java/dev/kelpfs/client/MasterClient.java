@@ -48,17 +48,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class MasterClient implements AutoCloseable {
     /** Timeout for one attempt. For an assignment, the master itself waits up to ten seconds for a writable volume. */
-    private static final Duration MAX_ATTEMPT = Duration.ofSeconds(11);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(11);
     /** Timeout for the first round when there are other masters, so that a paused master does not block its clients. */
-    private static final Duration SHORT_TRY = Duration.ofSeconds(1);
-    private static final Duration HINT_TRY = Duration.ofSeconds(2);
-    private static final Duration UNREACHED_FOR = Duration.ofMinutes(1);
-    private static final int MAX_IN_ONE_LOOKUP = 1000;
+    private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration HINT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration UNREACHABLE_BACKOFF = Duration.ofMinutes(1);
+    private static final int MAX_LOOKUP_BATCH = 1000;
 
     /** One request to one master, with a timeout. */
     @FunctionalInterface
     private interface Call<A> {
-        A ask(ServerAddress master, Duration limit);
+        A invoke(ServerAddress master, Duration limit);
     }
 
     private final ClientOptions options;
@@ -69,7 +69,7 @@ final class MasterClient implements AutoCloseable {
     private final Set<ServerAddress> withoutAssignStream = ConcurrentHashMap.newKeySet();
 
     /** When a client that goes through a filer last failed to reach a master, or null if it never has. */
-    private volatile @Nullable Long unreachedNanos;
+    private volatile @Nullable Long lastFailureNanos;
 
     private final Outage outage;
 
@@ -95,7 +95,7 @@ final class MasterClient implements AutoCloseable {
      */
     Duration elapsed(long startNanos) {
         Duration own = options.ticker().since(startNanos);
-        return options.habits().sharesPatience() ? TimeLimit.longer(outage.lasts(), own) : own;
+        return options.behavior().sharesRetryTimeout() ? TimeLimit.longer(outage.recordFailure(), own) : own;
     }
 
     Assignment assign(Placement placement, long count) throws KelpException {
@@ -110,21 +110,21 @@ final class MasterClient implements AutoCloseable {
                 .setDataNode(placement.node())
                 .setWritableVolumeCount(placement.growth())
                 .build();
-        AssignResponse answer = ask("assign", (master, limit) -> assign(master, request, limit));
-        String error = answer.getError();
-        if (!error.isEmpty()) throw KelpException.refused("assign rejected: " + error, null, ErrorCode.of(null, error, List.of()), error);
+        AssignResponse response = invoke("assign", (master, limit) -> assign(master, request, limit));
+        String error = response.getError();
+        if (!error.isEmpty()) throw KelpException.rejected("assign rejected: " + error, null, ErrorCode.of(null, error, List.of()), error);
         List<Location> servers = new ArrayList<>();
-        servers.add(Location.of(answer.getLocation()));
-        answer.getReplicasList().forEach(replica -> servers.add(Location.of(replica)));
+        servers.add(Location.of(response.getLocation()));
+        response.getReplicasList().forEach(replica -> servers.add(Location.of(replica)));
         return new Assignment(
-                FileId.parse(answer.getFid()), 0, Math.max(1, answer.getCount()), servers, answer.getAuth(), placement);
+                FileId.parse(response.getFid()), 0, Math.max(1, response.getCount()), servers, response.getAuth(), placement);
     }
 
     ClusterSettings settings() throws KelpException {
-        GetMasterConfigurationResponse answer = ask("settings request", (master, limit) -> stub(master, limit)
+        GetMasterConfigurationResponse response = invoke("settings request", (master, limit) -> stub(master, limit)
                 .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()));
         return new ClusterSettings(
-                answer.getDefaultReplication(), Integer.toUnsignedLong(answer.getVolumeSizeLimitMB()), answer.getLeader());
+                response.getDefaultReplication(), Integer.toUnsignedLong(response.getVolumeSizeLimitMB()), response.getLeader());
     }
 
     /**
@@ -133,10 +133,10 @@ final class MasterClient implements AutoCloseable {
      * @param time the time limit of the calling operation
      */
     VolumeLookup locate(VolumeId volume, TimeLimit time) throws KelpException {
-        Duration patience = TimeLimit.shorter(options.retryTimeout(), time.left());
+        Duration retryTimeout = TimeLimit.shorter(options.retryTimeout(), time.left());
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
         VolumeLookup result = new VolumeLookup(new HashMap<>(), new HashMap<>());
-        add(ask("lookup of " + volume, (master, limit) -> stub(master, time.share(1, limit)).lookupVolume(request), patience), result);
+        add(invoke("lookup of " + volume, (master, limit) -> stub(master, time.share(1, limit)).lookupVolume(request), retryTimeout), result);
         return result;
     }
 
@@ -145,26 +145,26 @@ final class MasterClient implements AutoCloseable {
      *
      * @param unavailable the reason, for each volume that exists but is currently unreachable
      */
-    record VolumeLookup(Map<VolumeId, List<Location>> found, Map<VolumeId, String> away) {}
+    record VolumeLookup(Map<VolumeId, List<Location>> found, Map<VolumeId, String> unavailable) {}
 
     VolumeLookup locateAll(Collection<VolumeId> volumes) throws KelpException {
         VolumeLookup result = new VolumeLookup(new HashMap<>(), new HashMap<>());
         List<VolumeId> all = List.copyOf(volumes);
-        for (int from = 0; from < all.size(); from += MAX_IN_ONE_LOOKUP) {
+        for (int from = 0; from < all.size(); from += MAX_LOOKUP_BATCH) {
             LookupVolumeRequest.Builder request = LookupVolumeRequest.newBuilder();
-            all.subList(from, Math.min(all.size(), from + MAX_IN_ONE_LOOKUP))
+            all.subList(from, Math.min(all.size(), from + MAX_LOOKUP_BATCH))
                     .forEach(volume -> request.addVolumeOrFileIds(volume.toString()));
             String what = "lookup of " + request.getVolumeOrFileIdsCount() + " volumes";
-            add(ask(what, (master, limit) -> stub(master, limit).lookupVolume(request.build())), result);
+            add(invoke(what, (master, limit) -> stub(master, limit).lookupVolume(request.build())), result);
         }
         return result;
     }
 
-    private static void add(LookupVolumeResponse answer, VolumeLookup result) {
-        for (VolumeIdLocation entry : answer.getVolumeIdLocationsList()) {
+    private static void add(LookupVolumeResponse response, VolumeLookup result) {
+        for (VolumeIdLocation entry : response.getVolumeIdLocationsList()) {
             List<Location> servers = entry.getLocationsList().stream().map(Location::of).toList();
             if (!servers.isEmpty()) result.found.put(VolumeId.parse(entry.getVolumeOrFileId()), servers);
-            else if (isUnreachable(entry)) result.away.put(VolumeId.parse(entry.getVolumeOrFileId()), entry.getError());
+            else if (isUnreachable(entry)) result.unavailable.put(VolumeId.parse(entry.getVolumeOrFileId()), entry.getError());
         }
     }
 
@@ -174,13 +174,13 @@ final class MasterClient implements AutoCloseable {
     }
 
     /** Sends an idempotent request to the leader. */
-    <A> A ask(String what, Function<SeaweedBlockingStub, A> call) throws KelpException {
-        return ask(what, (master, limit) -> call.apply(stub(master, limit)));
+    <A> A invoke(String what, Function<SeaweedBlockingStub, A> call) throws KelpException {
+        return invoke(what, (master, limit) -> call.apply(stub(master, limit)));
     }
 
     /** Returns the filer metadata stores known to the masters, or an empty list if they track none. */
     List<KnownNames> filers() throws KelpException {
-        return ask("listing known filers", (master, limit) -> {
+        return invoke("listing known filers", (master, limit) -> {
             try {
                 ClusterHealth health = MastersGrpc.newBlockingStub(channels.to(master))
                         .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance());
@@ -196,23 +196,23 @@ final class MasterClient implements AutoCloseable {
     /** Returns the token that authorizes modifying the file, or the empty string if the cluster requires none. */
     String writeToken(FileId id) throws KelpException {
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(id.toString()).build();
-        LookupVolumeResponse answer = options.habits().filer().isEmpty()
-                ? ask("lookup of " + id, (master, limit) -> stub(master, limit).lookupVolume(request)) : lookUpFromAfar(id, request);
-        return answer.getVolumeIdLocationsCount() == 0 ? "" : answer.getVolumeIdLocations(0).getAuth();
+        LookupVolumeResponse response = options.behavior().filer().isEmpty()
+                ? invoke("lookup of " + id, (master, limit) -> stub(master, limit).lookupVolume(request)) : lookUpOnce(id, request);
+        return response.getVolumeIdLocationsCount() == 0 ? "" : response.getVolumeIdLocations(0).getAuth();
     }
 
     /**
      * Tries the lookup once, and backs off for a minute on failure, because a client that goes through a filer often
      * cannot reach any master.
      */
-    private LookupVolumeResponse lookUpFromAfar(FileId id, LookupVolumeRequest request) throws KelpException {
-        Long failed = unreachedNanos;
-        if (failed == null || options.ticker().since(failed).compareTo(UNREACHED_FOR) > 0) {
+    private LookupVolumeResponse lookUpOnce(FileId id, LookupVolumeRequest request) throws KelpException {
+        Long failed = lastFailureNanos;
+        if (failed == null || options.ticker().since(failed).compareTo(UNREACHABLE_BACKOFF) > 0) {
             try {
-                return ask("lookup of " + id, (master, limit) -> stub(master, limit(HINT_TRY)).lookupVolume(request), Duration.ZERO);
+                return invoke("lookup of " + id, (master, limit) -> stub(master, limit(HINT_TIMEOUT)).lookupVolume(request), Duration.ZERO);
             } catch (KelpException failure) {
                 if (failure.reason() != KelpException.Reason.UNAVAILABLE) throw failure;
-                unreachedNanos = options.ticker().nanos();
+                lastFailureNanos = options.ticker().nanos();
             }
         }
         throw KelpException.unavailable("modifying " + id + " requires a token from a master, but none of " + options.masters() + " was reachable from this client in the last minute");
@@ -232,10 +232,10 @@ final class MasterClient implements AutoCloseable {
     }
 
     private AssignResponse assign(ServerAddress master, AssignRequest request, Duration limit) {
-        if (options.habits().assignByStream() && !withoutAssignStream.contains(master)) {
+        if (options.behavior().assignByStream() && !withoutAssignStream.contains(master)) {
             try {
                 return streams.computeIfAbsent(master, to -> new AssignStream(() -> SeaweedGrpc.newStub(channels.to(to))))
-                        .ask(request, limit);
+                        .send(request, limit);
             } catch (StatusRuntimeException failed) {
                 if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failed;
                 withoutAssignStream.add(master);
@@ -244,8 +244,8 @@ final class MasterClient implements AutoCloseable {
         return stub(master, limit).assign(request);
     }
 
-    private <A> A ask(String what, Call<A> call) throws KelpException {
-        return ask(what, call, options.retryTimeout());
+    private <A> A invoke(String what, Call<A> call) throws KelpException {
+        return invoke(what, call, options.retryTimeout());
     }
 
     /**
@@ -253,23 +253,23 @@ final class MasterClient implements AutoCloseable {
      *
      * @param retryTimeout how long to retry while no master responds
      */
-    private <A> A ask(String what, Call<A> call, Duration patience) throws KelpException {
-        RetryPolicy retry = new RetryPolicy(patience);
+    private <A> A invoke(String what, Call<A> call, Duration retryTimeout) throws KelpException {
+        RetryPolicy retry = new RetryPolicy(retryTimeout);
         long startNanos = options.ticker().nanos();
         Set<ServerAddress> timedOut = new HashSet<>();
         for (int tries = 1; ; tries++) {
             MasterSelector round = new MasterSelector(options.masters(), first().filter(master -> !timedOut.contains(master)), timedOut);
-            Duration limit = limit(tries == 1 && hasOtherMasters() ? SHORT_TRY : MAX_ATTEMPT);
+            Duration limit = limit(tries == 1 && hasOtherMasters() ? FIRST_ROUND_TIMEOUT : ATTEMPT_TIMEOUT);
             StatusRuntimeException last = null;
             for (Optional<ServerAddress> next = round.next(); next.isPresent(); next = round.next()) {
                 ServerAddress master = next.get();
                 try {
-                    A answer = call.ask(master, limit);
+                    A response = call.invoke(master, limit);
                     preferred = master;
                     outage.end();
-                    return answer;
+                    return response;
                 } catch (StatusRuntimeException failed) {
-                    if (!mayBeRepeated(failed)) {
+                    if (!isRetryable(failed)) {
                         outage.end();
                         throw failure(what, master, failed);
                     }
@@ -284,7 +284,7 @@ final class MasterClient implements AutoCloseable {
                 }
             }
             Optional<Duration> wait = retry.waitAfter(tries, elapsed(startNanos));
-            if (wait.isEmpty()) throw unanswered(what, patience, last);
+            if (wait.isEmpty()) throw noMasterAvailable(what, retryTimeout, last);
             Sleeper.of(wait.get(), what);
         }
     }
@@ -308,7 +308,7 @@ final class MasterClient implements AutoCloseable {
     private Optional<ServerAddress> leaderHint(ServerAddress master, StatusRuntimeException failed) {
         if (!NotLeader.is(failed.getStatus())) return Optional.empty();
         try {
-            String named = stub(master, limit(HINT_TRY))
+            String named = stub(master, limit(HINT_TIMEOUT))
                     .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()).getLeader();
             return named.isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(named));
         } catch (StatusRuntimeException | IllegalArgumentException unknown) {
@@ -316,9 +316,9 @@ final class MasterClient implements AutoCloseable {
         }
     }
 
-    private KelpException unanswered(String what, Duration patience, @Nullable StatusRuntimeException last) {
+    private KelpException noMasterAvailable(String what, Duration retryTimeout, @Nullable StatusRuntimeException last) {
         String reason = last == null ? "no master available" : GrpcStatusText.of(last.getStatus());
-        return new KelpException(what + " failed on every master of " + options.masters() + " for " + patience.toSeconds()
+        return new KelpException(what + " failed on every master of " + options.masters() + " for " + retryTimeout.toSeconds()
                 + " s, last with: " + reason + "; check that a master runs there and can be reached",
                 last, KelpException.Reason.UNAVAILABLE);
     }
@@ -327,11 +327,11 @@ final class MasterClient implements AutoCloseable {
         return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private Duration limit(Duration longest) {
-        return TimeLimit.shorter(options.requestTimeout(), longest);
+    private Duration limit(Duration maxTimeout) {
+        return TimeLimit.shorter(options.requestTimeout(), maxTimeout);
     }
 
-    private static boolean mayBeRepeated(StatusRuntimeException failed) {
+    private static boolean isRetryable(StatusRuntimeException failed) {
         Status.Code code = failed.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE
                 || code == Status.Code.RESOURCE_EXHAUSTED
@@ -342,7 +342,7 @@ final class MasterClient implements AutoCloseable {
 
     private static KelpException failure(String what, ServerAddress master, StatusRuntimeException failed) {
         String reason = failed.getStatus().getDescription();
-        String said = reason == null ? failed.getStatus().getCode().toString() : reason;
-        return KelpException.refused(what + " rejected by master " + master + ": " + said, failed, ErrorCode.of(failed), said);
+        String description = reason == null ? failed.getStatus().getCode().toString() : reason;
+        return KelpException.rejected(what + " rejected by master " + master + ": " + description, failed, ErrorCode.of(failed), description);
     }
 }

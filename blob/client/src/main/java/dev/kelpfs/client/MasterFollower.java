@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MasterFollower implements AutoCloseable {
     /** Timeout for a master's first message. */
     private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
     /** SeaweedFS masters do not mark the end of the initial locations, so they are assumed complete after this time. */
     private static final Duration INITIAL_LOCATIONS_TIME = Duration.ofSeconds(2);
 
@@ -83,10 +83,10 @@ final class MasterFollower implements AutoCloseable {
     /**
      * Reports that a master timed out. If it is the one being followed, closes the stream and tries the others first.
      */
-    void reportTimeout(ServerAddress silent) {
+    void reportTimeout(ServerAddress timedOut) {
         Session open = session;
-        if (open == null || !open.master.isSameServer(silent)) return;
-        unresponsive = Set.of(silent);
+        if (open == null || !open.master.isSameServer(timedOut)) return;
+        unresponsive = Set.of(timedOut);
         leader = null;
         open.cancel();
     }
@@ -109,7 +109,7 @@ final class MasterFollower implements AutoCloseable {
                     follow(next.get()).ifPresent(round::tryLeader);
                     next = round.next();
                 }
-                if (!closed) Thread.sleep(PAUSE.toMillis());
+                if (!closed) Thread.sleep(RECONNECT_BACKOFF.toMillis());
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -126,14 +126,14 @@ final class MasterFollower implements AutoCloseable {
         session = open;
         SeaweedGrpc.newStub(channels.to(master)).withInterceptors(headers).keepConnected(open).onNext(hello);
         try {
-            if (!open.begun.await(FIRST_MESSAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) open.cancel();
-            open.over.await();
+            if (!open.started.await(FIRST_MESSAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) open.cancel();
+            open.ended.await();
         } finally {
             open.cancel();
             session = null;
         }
         if (master.equals(leader)) leader = null;
-        return Optional.ofNullable(open.named).filter(other -> !other.isSameServer(master));
+        return Optional.ofNullable(open.reportedLeader).filter(other -> !other.isSameServer(master));
     }
 
     /**
@@ -143,10 +143,10 @@ final class MasterFollower implements AutoCloseable {
      */
     private final class Session implements ClientResponseObserver<KeepConnectedRequest, KeepConnectedResponse> {
         private final ServerAddress master;
-        private final CountDownLatch begun = new CountDownLatch(1);
-        private final CountDownLatch over = new CountDownLatch(1);
+        private final CountDownLatch started = new CountDownLatch(1);
+        private final CountDownLatch ended = new CountDownLatch(1);
         private volatile @Nullable ClientCallStreamObserver<KeepConnectedRequest> call;
-        private volatile @Nullable ServerAddress named;
+        private volatile @Nullable ServerAddress reportedLeader;
         private volatile long firstMessageNanos;
         private boolean leads;
 
@@ -168,9 +168,9 @@ final class MasterFollower implements AutoCloseable {
             }
             if (!message.hasVolumeLocation()) return;
             VolumeLocation location = message.getVolumeLocation();
-            if (!location.getLeader().isEmpty()) leaderNamed(location.getLeader());
-            if (begun.getCount() > 0) firstMessageNanos = ticker.nanos();
-            begun.countDown();
+            if (!location.getLeader().isEmpty()) onLeaderReported(location.getLeader());
+            if (started.getCount() > 0) firstMessageNanos = ticker.nanos();
+            started.countDown();
             if (location.getUrl().isEmpty()) return;
             leads();
             map.apply(location);
@@ -184,17 +184,17 @@ final class MasterFollower implements AutoCloseable {
         }
 
         boolean isOlderThan(Duration time) {
-            return begun.getCount() == 0 && over.getCount() > 0 && ticker.since(firstMessageNanos).compareTo(time) > 0;
+            return started.getCount() == 0 && ended.getCount() > 0 && ticker.since(firstMessageNanos).compareTo(time) > 0;
         }
 
-        private void leaderNamed(String text) {
-            ServerAddress before = named;
+        private void onLeaderReported(String text) {
+            ServerAddress before = reportedLeader;
             try {
-                named = ServerAddress.parse(text);
+                reportedLeader = ServerAddress.parse(text);
             } catch (IllegalArgumentException malformed) {
                 return;
             }
-            if (before != null && !before.equals(named)) cancel();
+            if (before != null && !before.equals(reportedLeader)) cancel();
         }
 
         void cancel() {
@@ -203,15 +203,15 @@ final class MasterFollower implements AutoCloseable {
         }
 
         @Override
-        public void onError(Throwable cut) {
-            begun.countDown();
-            over.countDown();
+        public void onError(Throwable failure) {
+            started.countDown();
+            ended.countDown();
         }
 
         @Override
         public void onCompleted() {
-            begun.countDown();
-            over.countDown();
+            started.countDown();
+            ended.countDown();
         }
     }
 }

@@ -52,20 +52,20 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     }
 
     @Override
-    public void onSubscribe(Flow.Subscription begun) {
+    public void onSubscribe(Flow.Subscription newSubscription) {
         synchronized (this) {
-            subscription = begun;
+            subscription = newSubscription;
             if (closed) {
-                begun.cancel();
+                newSubscription.cancel();
                 return;
             }
         }
-        begun.request(BATCHES);
+        newSubscription.request(BATCHES);
     }
 
     @Override
     public void onNext(List<ByteBuffer> buffers) {
-        if (buffers.isEmpty()) ask();
+        if (buffers.isEmpty()) requestBatch();
         else arrived.add(buffers);
     }
 
@@ -133,7 +133,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
                 for (ByteBuffer buffer : buffers) {
                     if (buffer.hasRemaining()) current.add(buffer);
                 }
-                ask();
+                requestBatch();
             }
         }
         return true;
@@ -164,7 +164,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
         return closed;
     }
 
-    private void ask() {
+    private void requestBatch() {
         Flow.Subscription open;
         synchronized (this) {
             open = subscription;

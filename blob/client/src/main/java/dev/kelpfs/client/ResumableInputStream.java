@@ -96,8 +96,8 @@ final class ResumableInputStream extends InputStream {
         try {
             rest = reopen.from(ByteRange.of(from, end - from))
                     .orElseThrow(() -> new KelpException("the file was deleted"));
-        } catch (KelpException nobody) {
-            broken.addSuppressed(nobody);
+        } catch (KelpException noReplica) {
+            broken.addSuppressed(noReplica);
             throw broken;
         }
         boolean startsThere = rest.status() == 206 ? FileInfoHeaders.offset(rest.headers()) == from : from == 0;

@@ -10,9 +10,9 @@ import java.time.Duration;
  */
 final class TimeLimit {
     /** A read fails once no server has sent anything for this long, unless the client's retry timeout is longer. */
-    static final Duration SILENCE = Duration.ofSeconds(30);
+    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     /** Minimum time per step, so that late steps can still succeed. */
-    private static final Duration SHORTEST_STEP = Duration.ofSeconds(1);
+    private static final Duration MIN_STEP = Duration.ofSeconds(1);
 
     private final Ticker ticker;
     private final long startNanos;
@@ -26,7 +26,7 @@ final class TimeLimit {
 
     /** Starts the budget for a read, which covers the time until the response starts. */
     static TimeLimit ofRead(ClientOptions options) {
-        return new TimeLimit(options.ticker(), longer(options.retryTimeout(), SILENCE));
+        return new TimeLimit(options.ticker(), longer(options.retryTimeout(), IDLE_TIMEOUT));
     }
 
     /** Starts the budget for an upload, excluding transfer time. */
@@ -47,8 +47,8 @@ final class TimeLimit {
      *
      * @param max the upper bound on its length
      */
-    TimeLimit atMost(Duration longest) {
-        return new TimeLimit(ticker, shorter(left(), longest));
+    TimeLimit atMost(Duration max) {
+        return new TimeLimit(ticker, shorter(left(), max));
     }
 
     /** Returns the remaining time, or zero if it has expired. */
@@ -63,7 +63,7 @@ final class TimeLimit {
      * @param steps the number of remaining steps, including this one
      * @param max the upper bound on the result
      */
-    Duration share(int steps, Duration most) {
-        return shorter(longer(Duration.ofNanos(left().toNanos() / steps), SHORTEST_STEP), most);
+    Duration share(int steps, Duration max) {
+        return shorter(longer(Duration.ofNanos(left().toNanos() / steps), MIN_STEP), max);
     }
 }

@@ -65,9 +65,9 @@ final class TokenProvider {
      * @param rejected the token that was sent, or empty if none
      * @return empty if no other token is available
      */
-    Optional<String> toReadAfter(String refused, FileId id, TimeLimit time) throws KelpException {
+    Optional<String> toReadAfter(String rejected, FileId id, TimeLimit time) throws KelpException {
         // The local key may be older or newer than the volume servers' key.
-        if (!refused.isEmpty() && ownReadTokens.apply(id).isEmpty()) return Optional.empty();
+        if (!rejected.isEmpty() && ownReadTokens.apply(id).isEmpty()) return Optional.empty();
         readsGuarded = true;
         return Optional.of(readToken(id, time));
     }
@@ -87,12 +87,12 @@ final class TokenProvider {
             Duration limit = time.share(steps--, timeout);
             URI lookUp = URI.create(scheme + master + "/dir/lookup?fileId=" + id + "&read=yes");
             try {
-                HttpResponse<Void> answer =
+                HttpResponse<Void> response =
                         http.get().send(HttpRequest.newBuilder(lookUp).timeout(limit).build(), BodyHandlers.discarding());
-                String header = answer.headers().firstValue("Authorization").orElse("");
-                if (answer.statusCode() == 200) return header.startsWith(SCHEME) ? header.substring(SCHEME.length()) : "";
-                last = new IOException(lookUp + " returned " + answer.statusCode());
-                if (answer.statusCode() == TOO_MANY_REQUESTS || answer.statusCode() == UNAVAILABLE) overload = answer.statusCode();
+                String header = response.headers().firstValue("Authorization").orElse("");
+                if (response.statusCode() == 200) return header.startsWith(SCHEME) ? header.substring(SCHEME.length()) : "";
+                last = new IOException(lookUp + " returned " + response.statusCode());
+                if (response.statusCode() == TOO_MANY_REQUESTS || response.statusCode() == UNAVAILABLE) overload = response.statusCode();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new KelpException("read token request for " + id + " was interrupted", interrupted);

@@ -22,7 +22,7 @@ final class VolumeLocationMap {
     /** The servers of one volume, and the generation that reported them. */
     private record Entry(long generation, List<Location> servers) {}
 
-    private final int mostVolumes;
+    private final int maxVolumes;
     @GuardedBy("this")
     private final Map<Integer, Entry> normal = new HashMap<>();
     @GuardedBy("this")
@@ -34,8 +34,8 @@ final class VolumeLocationMap {
      *
      * @param maxVolumes the maximum number of volumes; further volumes are not stored
      */
-    VolumeLocationMap(int mostVolumes) {
-        this.mostVolumes = mostVolumes;
+    VolumeLocationMap(int maxVolumes) {
+        this.maxVolumes = maxVolumes;
     }
 
     /** Starts a generation for a new stream, and evicts locations from much older generations. */
@@ -67,14 +67,14 @@ final class VolumeLocationMap {
      */
     synchronized List<Location> find(VolumeId volume) {
         Entry plain = normal.get(volume.bits());
-        Entry coded = erasureCoded.get(volume.bits());
-        Entry best = coded != null && (plain == null || coded.generation > plain.generation) ? coded : plain;
+        Entry ec = erasureCoded.get(volume.bits());
+        Entry best = ec != null && (plain == null || ec.generation > plain.generation) ? ec : plain;
         return best == null ? List.of() : best.servers;
     }
 
     /** Removes a volume's stale locations, unless they have been updated in the meantime. */
-    synchronized void forget(VolumeId volume, List<Location> wrong) {
-        if (!find(volume).equals(wrong)) return;
+    synchronized void forget(VolumeId volume, List<Location> stale) {
+        if (!find(volume).equals(stale)) return;
         normal.remove(volume.bits());
         erasureCoded.remove(volume.bits());
     }
@@ -84,17 +84,17 @@ final class VolumeLocationMap {
     }
 
     @GuardedBy("this")
-    private void change(Map<Integer, Entry> map, Location server, List<Integer> come, List<Integer> gone) {
-        for (int volume : come) add(map, volume, server);
-        for (int volume : gone) {
-            if (!come.contains(volume)) remove(map, volume, server);
+    private void change(Map<Integer, Entry> map, Location server, List<Integer> added, List<Integer> removed) {
+        for (int volume : added) add(map, volume, server);
+        for (int volume : removed) {
+            if (!added.contains(volume)) remove(map, volume, server);
         }
     }
 
     @GuardedBy("this")
     private void add(Map<Integer, Entry> map, int volume, Location server) {
         Entry before = map.get(volume);
-        if (before == null && size() >= mostVolumes) return;
+        if (before == null && size() >= maxVolumes) return;
         List<Location> servers = new ArrayList<>();
         if (before != null && before.generation == generation) servers.addAll(without(before.servers, server.url()));
         servers.add(server);

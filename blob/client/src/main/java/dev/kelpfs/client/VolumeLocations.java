@@ -21,26 +21,26 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class VolumeLocations {
-    private static final Duration LIFE = Duration.ofMinutes(10);
+    private static final Duration CACHE_TTL = Duration.ofMinutes(10);
     private static final int MAX_CACHED = 10_000;
 
     /** Queries the masters. */
     @FunctionalInterface
     interface LookUp {
-        VolumeLookup ask(VolumeId volume, TimeLimit time) throws KelpException;
+        VolumeLookup query(VolumeId volume, TimeLimit time) throws KelpException;
     }
 
     /** Serializes the lookups of one volume. */
-    private static final class Turn {
+    private static final class PendingLookup {
         private final ReentrantLock lock = new ReentrantLock();
         /** The latest result. Written only by the lock holder. */
-        private volatile @Nullable VolumeLookup answer;
+        private volatile @Nullable VolumeLookup result;
     }
 
     private final VolumeLocationMap locationMap;
     private final LookUp lookUp;
     private final Cache<VolumeId, List<Location>> lookedUp;
-    private final Cache<VolumeId, Turn> asking;
+    private final Cache<VolumeId, PendingLookup> pendingLookups;
     private final RandomGenerator random;
     private final String dataCenter;
 
@@ -48,14 +48,14 @@ final class VolumeLocations {
         this.locationMap = locationMap;
         this.lookUp = lookUp;
         this.random = random;
-        this.dataCenter = options.habits().dataCenter();
+        this.dataCenter = options.behavior().dataCenter();
         this.lookedUp = Caffeine.newBuilder()
                 .maximumSize(MAX_CACHED)
-                .expireAfterWrite(LIFE)
+                .expireAfterWrite(CACHE_TTL)
                 .ticker(options.ticker()::nanos)
                 .executor(Runnable::run)
                 .build();
-        this.asking = Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+        this.pendingLookups = Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
     }
 
     /**
@@ -64,13 +64,13 @@ final class VolumeLocations {
      * @throws KelpException if the locations are unknown and the lookup times out, or none of the servers is reachable
      */
     List<Location> find(VolumeId volume, TimeLimit time) throws KelpException {
-        List<Location> servers = remembered(volume);
-        return inReadOrder(servers.isEmpty() ? ask(volume, time) : servers);
+        List<Location> servers = cached(volume);
+        return inReadOrder(servers.isEmpty() ? query(volume, time) : servers);
     }
 
     /** Queries the masters, bypassing cached locations that turned out to be stale. */
     List<Location> refresh(VolumeId volume, TimeLimit time) throws KelpException {
-        return inReadOrder(ask(volume, time));
+        return inReadOrder(query(volume, time));
     }
 
     /**
@@ -79,63 +79,63 @@ final class VolumeLocations {
      * @return empty if no master responded in time
      * @throws KelpException if a master reports that none of the servers is reachable
      */
-    Optional<List<Location>> refreshIfAnswered(VolumeId volume, TimeLimit time) throws KelpException {
-        VolumeLookup answer;
+    Optional<List<Location>> tryRefresh(VolumeId volume, TimeLimit time) throws KelpException {
+        VolumeLookup result;
         try {
-            answer = askMasters(volume, time);
-        } catch (KelpException unanswered) {
+            result = queryMasters(volume, time);
+        } catch (KelpException noMaster) {
             return Optional.empty();
         }
-        return Optional.of(inReadOrder(reachable(volume, answer)));
+        return Optional.of(inReadOrder(reachable(volume, result)));
     }
 
-    private List<Location> remembered(VolumeId volume) {
+    private List<Location> cached(VolumeId volume) {
         List<Location> followed = locationMap.find(volume);
         if (!followed.isEmpty()) return followed;
         List<Location> known = lookedUp.getIfPresent(volume);
         return known == null ? List.of() : known;
     }
 
-    private List<Location> ask(VolumeId volume, TimeLimit time) throws KelpException {
-        return reachable(volume, askMasters(volume, time));
+    private List<Location> query(VolumeId volume, TimeLimit time) throws KelpException {
+        return reachable(volume, queryMasters(volume, time));
     }
 
-    private VolumeLookup askMasters(VolumeId volume, TimeLimit time) throws KelpException {
-        Turn turn = asking.get(volume, same -> new Turn());
-        VolumeLookup before = turn.answer;
-        await(turn, volume, time);
+    private VolumeLookup queryMasters(VolumeId volume, TimeLimit time) throws KelpException {
+        PendingLookup pending = pendingLookups.get(volume, same -> new PendingLookup());
+        VolumeLookup before = pending.result;
+        await(pending, volume, time);
         try {
-            VolumeLookup answer = turn.answer;
+            VolumeLookup result = pending.result;
             // Otherwise another thread has completed a lookup in the meantime.
-            if (answer == null || answer == before) {
+            if (result == null || result == before) {
                 List<Location> followed = locationMap.find(volume);
-                answer = lookUp.ask(volume, time);
-                turn.answer = answer;
+                result = lookUp.query(volume, time);
+                pending.result = result;
                 locationMap.forget(volume, followed);
-                lookedUp.put(volume, servers(volume, answer));
+                lookedUp.put(volume, servers(volume, result));
             }
-            return answer;
+            return result;
         } finally {
-            turn.lock.unlock();
+            pending.lock.unlock();
         }
     }
 
-    private static List<Location> reachable(VolumeId volume, VolumeLookup answer) throws KelpException {
-        String away = answer.away().get(volume);
-        if (away != null) throw KelpException.unavailable("lookup of volume " + volume + ": " + away);
-        return servers(volume, answer);
+    private static List<Location> reachable(VolumeId volume, VolumeLookup result) throws KelpException {
+        String unavailable = result.unavailable().get(volume);
+        if (unavailable != null) throw KelpException.unavailable("lookup of volume " + volume + ": " + unavailable);
+        return servers(volume, result);
     }
 
-    private static List<Location> servers(VolumeId volume, VolumeLookup answer) {
-        return answer.found().getOrDefault(volume, List.of());
+    private static List<Location> servers(VolumeId volume, VolumeLookup result) {
+        return result.found().getOrDefault(volume, List.of());
     }
 
     /**
      * Acquires the lookup lock within the caller's time limit, which may be shorter than that of the thread holding it.
      */
-    private static void await(Turn turn, VolumeId volume, TimeLimit time) throws KelpException {
+    private static void await(PendingLookup pending, VolumeId volume, TimeLimit time) throws KelpException {
         try {
-            if (turn.lock.tryLock(time.left().toMillis(), TimeUnit.MILLISECONDS)) return;
+            if (pending.lock.tryLock(time.left().toMillis(), TimeUnit.MILLISECONDS)) return;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new KelpException("lookup of " + volume + " was interrupted", interrupted);

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 final class VolumeServerClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** Minimum expected upload rate. */
-    private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
+    private static final long MIN_BYTES_PER_SECOND = 1 << 20;
     private static final int MAX_REASON_BYTES = 1000;
 
     private final LazyHttpClient http;
@@ -46,12 +46,12 @@ final class VolumeServerClient {
         }
 
         /** Reads the error message, closes the response, and returns the corresponding exception. */
-        KelpException refusal() {
+        KelpException toException() {
             String reason;
             try (InputStream in = body) {
                 reason = new String(in.readNBytes(MAX_REASON_BYTES), StandardCharsets.UTF_8).strip();
-            } catch (IOException cut) {
-                reason = "(error message truncated: " + cut.getMessage() + ")";
+            } catch (IOException truncated) {
+                reason = "(error message truncated: " + truncated.getMessage() + ")";
             }
             return new KelpException(request.method() + " " + request.uri() + " returned " + status + (reason.isEmpty() ? "" : ": " + reason), status);
         }
@@ -61,7 +61,7 @@ final class VolumeServerClient {
         public void close() {
             try (InputStream in = body) {
                 in.readNBytes(MAX_REASON_BYTES);
-            } catch (IOException cut) {
+            } catch (IOException truncated) {
                 // The rest is not needed.
             }
         }
@@ -69,13 +69,13 @@ final class VolumeServerClient {
 
     /** Returns whether requests are proxied through a filer, which does not forward gRPC calls to volume servers. */
     boolean isThroughFiler() {
-        return !options.habits().filer().isEmpty();
+        return !options.behavior().filer().isEmpty();
     }
 
     /** Returns the {@code host:port} at which this client reaches a server. */
     String addressOf(Location server) {
-        if (isThroughFiler()) return options.habits().filer();
-        return options.habits().publicUrls() ? server.publicUrl() : server.url();
+        if (isThroughFiler()) return options.behavior().filer();
+        return options.behavior().publicUrls() ? server.publicUrl() : server.url();
     }
 
     /**
@@ -94,7 +94,7 @@ final class VolumeServerClient {
 
     /** Returns the time allowed for transferring an upload's bytes. */
     static Duration transferTime(long uploadBytes) {
-        return Duration.ofSeconds(uploadBytes / SLOWEST_BYTES_PER_SECOND);
+        return Duration.ofSeconds(uploadBytes / MIN_BYTES_PER_SECOND);
     }
 
     /**
@@ -113,10 +113,10 @@ final class VolumeServerClient {
      */
     Response send(HttpRequest request, boolean large) throws KelpException {
         try {
-            Duration pause = TimeLimit.shorter(options.requestTimeout(), TimeLimit.SILENCE);
-            if (large && options.tls().http().tls().isEmpty()) return BlockingReads.get(request, CONNECT_TIMEOUT, pause);
-            HttpResponse<InputStream> answer = http.get().send(request, head -> new ReadTimeoutInputStream(pause));
-            return new Response(request, answer.statusCode(), answer.headers(), answer.body());
+            Duration idleTimeout = TimeLimit.shorter(options.requestTimeout(), TimeLimit.IDLE_TIMEOUT);
+            if (large && options.tls().http().tls().isEmpty()) return BlockingReads.get(request, CONNECT_TIMEOUT, idleTimeout);
+            HttpResponse<InputStream> response = http.get().send(request, head -> new ReadTimeoutInputStream(idleTimeout));
+            return new Response(request, response.statusCode(), response.headers(), response.body());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new KelpException(request.method() + " " + request.uri() + " was interrupted", interrupted);

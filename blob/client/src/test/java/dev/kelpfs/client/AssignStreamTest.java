@@ -35,12 +35,12 @@ class AssignStreamTest {
     }
 
     @Test
-    void manyThreadsShareOneStreamAndEachGetsItsOwnId() throws Exception {
+    void threadsShareStreamAndGetUniqueIds() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
-        List<Future<FileId>> asked = new ArrayList<>();
-        for (int i = 0; i < 200; i++) asked.add(threads.submit(() -> client.assign(Placement.DEFAULT, 1).id()));
+        List<Future<FileId>> futures = new ArrayList<>();
+        for (int i = 0; i < 200; i++) futures.add(threads.submit(() -> client.assign(Placement.DEFAULT, 1).id()));
         Set<FileId> ids = new HashSet<>();
-        for (Future<FileId> id : asked) ids.add(id.get());
+        for (Future<FileId> id : futures) ids.add(id.get());
         threads.shutdown();
 
         assertThat(ids).hasSize(200);
@@ -48,7 +48,7 @@ class AssignStreamTest {
     }
 
     @Test
-    void laterIsAskedAgainOnTheSameStream() throws IOException {
+    void retriesOnSameStream() throws IOException {
         cluster.master.failures.add(Status.RESOURCE_EXHAUSTED.withDescription("growth in progress"));
 
         assertThat(client.assign(Placement.DEFAULT, 1).id()).isEqualTo(FileId.parse("3,01637037d6"));
@@ -56,7 +56,7 @@ class AssignStreamTest {
     }
 
     @Test
-    void aRefusalIsFinalAndTheNextQuestionOpensAnotherStream() throws IOException {
+    void rejectionIsFinalAndNextAssignOpensNewStream() throws IOException {
         cluster.master.failures.add(Status.UNKNOWN.withDescription("unexpected replication type: abc"));
 
         assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1)).hasMessageContaining("unexpected replication type: abc");
@@ -65,7 +65,7 @@ class AssignStreamTest {
     }
 
     @Test
-    void aMasterWithoutStreamsIsAskedByCalls() throws IOException {
+    void fallsBackToUnaryCalls() throws IOException {
         cluster.master.streaming = false;
 
         for (int i = 0; i < 3; i++) client.assign(Placement.DEFAULT, 1);

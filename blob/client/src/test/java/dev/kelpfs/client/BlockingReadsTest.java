@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests large range reads, which use a different code path than small ones. */
 class BlockingReadsTest {
-    private static final ByteRange PART = ByteRange.of(5, BlockingReads.LEAST_BYTES);
+    private static final ByteRange PART = ByteRange.of(5, BlockingReads.MIN_BYTES);
 
-    private final byte[] content = new byte[2 * BlockingReads.LEAST_BYTES];
-    private final byte[] part = new byte[BlockingReads.LEAST_BYTES];
+    private final byte[] content = new byte[2 * BlockingReads.MIN_BYTES];
+    private final byte[] part = new byte[BlockingReads.MIN_BYTES];
     private FakeCluster cluster;
     private KelpClient client;
     private StoredFile stored;
@@ -47,16 +47,16 @@ class BlockingReadsTest {
     }
 
     @Test
-    void onlyLargePartsCount() {
-        assertThat(PART.hasAtLeast(BlockingReads.LEAST_BYTES)).isTrue();
-        assertThat(PART.hasAtLeast(BlockingReads.LEAST_BYTES + 1)).isFalse();
+    void appliesOnlyToLargeRanges() {
+        assertThat(PART.hasAtLeast(BlockingReads.MIN_BYTES)).isTrue();
+        assertThat(PART.hasAtLeast(BlockingReads.MIN_BYTES + 1)).isFalse();
         assertThat(ByteRange.last(7).hasAtLeast(7)).isTrue();
         assertThat(ByteRange.last(7).hasAtLeast(8)).isFalse();
         for (ByteRange other : List.of(ByteRange.from(0), new ByteRange("0-4,9-3000000"))) assertThat(other.hasAtLeast(1)).isFalse();
     }
 
     @Test
-    void aLargePartThatBreaksOffGoesOnWhereItWas() throws IOException {
+    void resumesAbortedLargeRead() throws IOException {
         cluster.cuts.addAll(List.of(10, 500_000, 1));
         FileContent read = client.get(stored.id(), PART).orElseThrow();
         assertThat(read.offset()).isEqualTo(5);
@@ -66,25 +66,25 @@ class BlockingReadsTest {
     }
 
     @Test
-    void refusalsAreTheSameAsForSmallReads() throws IOException {
+    void handlesErrorsLikeSmallReads() throws IOException {
         cluster.failures.addAll(List.of(503, 500, 429));
         assertThat(Arrays.equals(client.get(stored.id(), PART).orElseThrow().readAll(), part)).isTrue();
         assertThat(cluster.failures).isEmpty();
         assertThatThrownBy(() -> client.get(stored.id(), ByteRange.of(content.length, content.length)))
-                .isInstanceOfSatisfying(KelpException.class, refused -> assertThat(refused.httpStatus()).hasValue(416));
+                .isInstanceOfSatisfying(KelpException.class, rejected -> assertThat(rejected.httpStatus()).hasValue(416));
         client.delete(stored.id());
         assertThat(client.get(stored.id(), PART)).isEqualTo(Optional.empty());
     }
 
     @Test
-    void aSilentServerIsAvoided() throws IOException {
+    void avoidsUnresponsiveServer() throws IOException {
         cluster.server(0).hangs = true;
         for (int i = 0; i < 4; i++) assertThat(Arrays.equals(client.get(stored.id(), PART).orElseThrow().readAll(), part)).isTrue();
-        assertThat(cluster.server(0).unanswered.get()).isPositive().isLessThan(4);
+        assertThat(cluster.server(0).hungRequests.get()).isPositive().isLessThan(4);
     }
 
     @Test
-    void anInterruptEndsARead() throws IOException {
+    void interruptAbortsRead() throws IOException {
         try (FileContent read = client.get(stored.id(), PART).orElseThrow()) {
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> read.body().readAllBytes()).hasMessageContaining("interrupted");
@@ -113,7 +113,7 @@ class BlockingReadsTest {
     }
 
     @Test
-    void aPauseMayBeLongerThanTheTimeoutOfTheSocket() throws IOException {
+    void stallMayExceedSocketTimeout() throws IOException {
         Duration second = Duration.ofSeconds(1);
         Duration pause = Duration.ofSeconds(3);
         assertThat(new BlockingReads.Body(after(2), 1, second, pause).read(new byte[1])).isEqualTo(1);
@@ -125,7 +125,7 @@ class BlockingReadsTest {
 
     /** Redirects are followed as for small reads, even if the application has disabled them globally. */
     @Test
-    void redirectsAreFollowedWithTheRange() throws IOException {
+    void preservesRangeOnRedirect() throws IOException {
         HttpServer server = HttpServer.create(FakeCluster.loopback(), 0);
         server.createContext("/there", exchange -> {
             byte[] range = exchange.getRequestHeaders().getFirst("Range").getBytes(StandardCharsets.US_ASCII);
@@ -140,7 +140,7 @@ class BlockingReadsTest {
             exchange.close();
         });
         server.start();
-        boolean usual = HttpURLConnection.getFollowRedirects();
+        boolean original = HttpURLConnection.getFollowRedirects();
         HttpURLConnection.setFollowRedirects(false);
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/here")).header("Range", "bytes=" + PART.header()).build();
@@ -148,7 +148,7 @@ class BlockingReadsTest {
                 assertThat(body.readAllBytes()).asString(StandardCharsets.US_ASCII).isEqualTo("bytes=" + PART.header());
             }
         } finally {
-            HttpURLConnection.setFollowRedirects(usual);
+            HttpURLConnection.setFollowRedirects(original);
             server.stop(0);
         }
     }

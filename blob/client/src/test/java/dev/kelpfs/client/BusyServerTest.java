@@ -33,7 +33,7 @@ class BusyServerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {429, 503})
-    void aReadComesAgainUntilItIsItsTurn(int busy) throws IOException {
+    void retriesReadUntilAccepted(int busy) throws IOException {
         try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()))) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             cluster.failures.addAll(Collections.nCopies(5, busy));
@@ -45,7 +45,7 @@ class BusyServerTest {
     /** Regression test: the read waited for a master lookup even though the location was already known. */
     @ParameterizedTest
     @ValueSource(ints = {429, 500, 503})
-    void aReadGoesOnWithTheKnownServersWhileNoMasterAnswers(int failure) throws IOException {
+    void readUsesCachedLocationsWhileMasterIsDown(int failure) throws IOException {
         try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()))) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(HELLO);
@@ -59,31 +59,31 @@ class BusyServerTest {
 
     /** Regression test: every request waited for 30 seconds, and so did the clients of filers and gateways. */
     @Test
-    void laterInAnOutageRequestsOfServersAreTriedOnce() throws IOException {
+    void serverRequestsFailFastInLongOutage() throws IOException {
         AtomicLong nanos = new AtomicLong();
-        ClientOptions usual = ClientOptions.of(cluster.masterAddress()).forServer().withoutFollowing();
+        ClientOptions defaults = ClientOptions.of(cluster.masterAddress()).forServer().withoutFollowing();
         // The clock advances one second on every read.
-        ClientOptions options = new ClientOptions(usual.masters(), usual.retryTimeout(), usual.requestTimeout(), usual.chunks(),
-                usual.habits(), () -> nanos.addAndGet(1_000_000_000));
+        ClientOptions options = new ClientOptions(defaults.masters(), defaults.retryTimeout(), defaults.requestTimeout(), defaults.chunks(),
+                defaults.behavior(), () -> nanos.addAndGet(1_000_000_000));
         try (KelpClient client = KelpClient.connect(options)) {
             for (int outage = 0; outage < 2; outage++) {
                 cluster.master.failures.addAll(Collections.nCopies(100, Status.UNAVAILABLE));
-                assertThat(triesOfAFailure(client)).as("the master may recover soon").isGreaterThan(1);
-                assertThat(triesOfAFailure(client)).isEqualTo(1);
+                assertThat(attemptsUntilFailure(client)).as("the master may recover soon").isGreaterThan(1);
+                assertThat(attemptsUntilFailure(client)).isEqualTo(1);
                 cluster.master.failures.clear();
                 client.assign(Placement.DEFAULT, 1);
             }
         }
     }
 
-    private int triesOfAFailure(KelpClient client) {
+    private int attemptsUntilFailure(KelpClient client) {
         int before = cluster.master.assigns.size();
         assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1)).isInstanceOf(KelpException.class);
         return cluster.master.assigns.size() - before;
     }
 
     @Test
-    void aServerWithTheKeyReadsWithoutAMaster() throws IOException {
+    void serverWithSigningKeyReadsWithoutMaster() throws IOException {
         try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()), id -> "signed here")) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(HELLO);
@@ -95,7 +95,7 @@ class BusyServerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {429, 503})
-    void aDeleteComesAgainUntilItIsItsTurn(int busy) throws IOException {
+    void retriesDeleteUntilAccepted(int busy) throws IOException {
         try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()))) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             cluster.failures.addAll(Collections.nCopies(5, busy));
@@ -106,9 +106,9 @@ class BusyServerTest {
     }
 
     @Test
-    void patienceWithDeletesEnds() throws IOException {
-        ClientOptions hurried = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ofMillis(300));
-        try (KelpClient client = KelpClient.connect(hurried)) {
+    void deleteRetriesTimeOut() throws IOException {
+        ClientOptions shortRetry = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ofMillis(300));
+        try (KelpClient client = KelpClient.connect(shortRetry)) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             cluster.failures.addAll(Collections.nCopies(100, 503));
             assertThatThrownBy(() -> client.delete(stored.id())).hasMessageContaining("returned 503");
@@ -118,9 +118,9 @@ class BusyServerTest {
     }
 
     @Test
-    void patienceEnds() throws IOException {
-        ClientOptions hurried = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ofMillis(300));
-        try (KelpClient client = KelpClient.connect(hurried)) {
+    void readRetriesTimeOut() throws IOException {
+        ClientOptions shortRetry = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ofMillis(300));
+        try (KelpClient client = KelpClient.connect(shortRetry)) {
             StoredFile stored = client.put(NewFile.of(HELLO), Placement.DEFAULT);
             cluster.failures.addAll(Collections.nCopies(100, 503));
             assertThatThrownBy(() -> client.get(stored.id())).hasMessageContaining("returned 503");

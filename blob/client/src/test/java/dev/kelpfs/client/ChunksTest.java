@@ -43,20 +43,20 @@ class ChunksTest {
     }
 
     @Test
-    void aLargeFileIsStoredInChunks(@TempDir Path directory) throws IOException {
+    void storesLargeFileInChunks(@TempDir Path directory) throws IOException {
         Path file = Files.write(directory.resolve("large.bin"), content);
 
         StoredFile stored = client.put(NewFile.of(file).synced(), Placement.DEFAULT.inCollection("c"));
 
         assertThat(stored.bytes()).isEqualTo(content.length);
         assertThat(stored.chunks()).isEqualTo(5);
-        assertIsWhole(stored.id(), "large.bin");
+        assertComplete(stored.id(), "large.bin");
         assertThat(cluster.files.values().stream().map(StoredForm::query)).allMatch(query -> query.contains("fsync=true"));
         assertThat(cluster.master.assigns).hasSize(6).allMatch(assign -> assign.getCollection().equals("c"));
     }
 
     @Test
-    void oneThatJustFitsIsStoredInOnePiece() throws IOException {
+    void doesNotChunkFileAtLimit() throws IOException {
         assertThat(client.put(NewFile.of(new byte[CHUNK]), Placement.DEFAULT).chunks()).isZero();
         assertThat(client.put(NewFile.of(new byte[CHUNK + 1]), Placement.DEFAULT).chunks()).isEqualTo(2);
         try (KelpClient whole = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withChunksOf(0))) {
@@ -65,43 +65,43 @@ class ChunksTest {
     }
 
     @Test
-    void aStreamOfUnknownLengthIsStoredAsItComes() throws IOException {
+    void storesStreamOfUnknownLength() throws IOException {
         StoredFile large = client.put(NewFile.of(new ByteArrayInputStream(content)).named("s"), Placement.DEFAULT);
         assertThat(large.chunks()).isEqualTo(5);
-        assertIsWhole(large.id(), "s");
+        assertComplete(large.id(), "s");
         StoredFile small = client.put(NewFile.of(new ByteArrayInputStream(new byte[5])), Placement.DEFAULT);
         assertThat(small.chunks()).isZero();
         assertThat(small.bytes()).isEqualTo(5);
     }
 
     @Test
-    void theListGoesUnderTheIdOfAnAssignment() throws IOException {
-        Assignment place = client.assign(Placement.DEFAULT.inCollection("c"), 2).at(1);
+    void storesManifestUnderAssignedId() throws IOException {
+        Assignment assignment = client.assign(Placement.DEFAULT.inCollection("c"), 2).at(1);
 
-        StoredFile stored = client.upload(place, NewFile.of(content).named("x"));
+        StoredFile stored = client.upload(assignment, NewFile.of(content).named("x"));
 
-        assertThat(stored.id()).isEqualTo(place.id());
-        assertThat(cluster.files.get("/" + place.path()).query()).isEqualTo("cm=true");
+        assertThat(stored.id()).isEqualTo(assignment.id());
+        assertThat(cluster.files.get("/" + assignment.path()).query()).isEqualTo("cm=true");
         assertThat(cluster.master.assigns).hasSize(6).allMatch(assign -> assign.getCollection().equals("c"));
     }
 
     @Test
-    void aChunkThatAServerFailsIsStoredElsewhere() throws IOException {
+    void retriesFailedChunkElsewhere() throws IOException {
         cluster.failures.add(500);
-        assertIsWhole(client.put(NewFile.of(content).named("x"), Placement.DEFAULT).id(), "x");
+        assertComplete(client.put(NewFile.of(content).named("x"), Placement.DEFAULT).id(), "x");
     }
 
     @Test
-    void nothingIsLeftBehindWhenAChunkIsRefused() {
+    void cleansUpChunksAfterFailure() {
         byte[] large = new Seed(4).bytes(20 * CHUNK);
-        InputStream refusedLater = new SequenceInputStream(new ByteArrayInputStream(large), new InputStream() {
+        InputStream failsLater = new SequenceInputStream(new ByteArrayInputStream(large), new InputStream() {
             @Override
             public int read() throws IOException {
                 throw new IOException("the disk is gone");
             }
         });
 
-        assertThatThrownBy(() -> client.put(NewFile.of(refusedLater), Placement.DEFAULT)).hasMessageContaining("the disk is gone");
+        assertThatThrownBy(() -> client.put(NewFile.of(failsLater), Placement.DEFAULT)).hasMessageContaining("the disk is gone");
 
         // Chunks whose upload had not started when the source failed are never sent.
         long sent = cluster.requests.stream().filter(request -> request.startsWith("POST")).count();
@@ -110,7 +110,7 @@ class ChunksTest {
     }
 
     @Test
-    void aFileThatShrinksMeanwhileIsRefused(@TempDir Path directory) throws IOException {
+    void rejectsFileThatShrinksDuringUpload(@TempDir Path directory) throws IOException {
         Path path = Files.write(directory.resolve("log"), content);
         NewFile file = NewFile.of(path);
         Files.write(path, new byte[CHUNK]);
@@ -122,7 +122,7 @@ class ChunksTest {
         assertThat(client.put(file, Placement.DEFAULT).bytes()).as("appended data is not read").isEqualTo(content.length);
     }
 
-    private void assertIsWhole(FileId id, String name) throws IOException {
+    private void assertComplete(FileId id, String name) throws IOException {
         StoredForm list = cluster.files.get("/" + id);
         assertThat(list.query()).contains("cm=true");
         assertThat(list.partHead()).contains("Content-Type: application/json");

@@ -24,9 +24,9 @@ class FailedWriteReporterTest {
     @BeforeEach
     void start() throws IOException {
         cluster = new FakeCluster(2);
-        ClientOptions usual = ClientOptions.of(cluster.masterAddress());
+        ClientOptions defaults = ClientOptions.of(cluster.masterAddress());
         client = KelpClient.connect(new ClientOptions(
-                usual.masters(), Duration.ZERO, usual.requestTimeout(), usual.chunks(), usual.habits(), nanos::get));
+                defaults.masters(), Duration.ZERO, defaults.requestTimeout(), defaults.chunks(), defaults.behavior(), nanos::get));
     }
 
     @AfterEach
@@ -40,34 +40,34 @@ class FailedWriteReporterTest {
     }
 
     @Test
-    void oneThatIsGoneIsReportedAndNotAgainWithinASecond() throws Exception {
+    void reportsDeadServerAtMostOncePerSecond() throws Exception {
         cluster.server(0).stop();
         failToStore();
         failToStore();
-        Await.until("the server is reported", Await.LONGEST, () -> !cluster.reported.isEmpty());
+        Await.until("the server is reported", Await.MAX_TIMEOUT, () -> !cluster.reported.isEmpty());
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         failToStore();
-        Await.until("the server is reported again a second later", Await.LONGEST, () -> cluster.reported.size() == 2);
+        Await.until("the server is reported again a second later", Await.MAX_TIMEOUT, () -> cluster.reported.size() == 2);
         assertThat(cluster.reported).containsOnly(cluster.server(0).url());
     }
 
     @Test
-    void oneThatFailsIsReportedAndOneThatRefusesIsNot() throws Exception {
+    void reportsServerErrorsButNotRejections() throws Exception {
         cluster.failures.add(400);
         failToStore();
         cluster.master.holders = List.of(1, 0);
         cluster.failures.add(500);
         failToStore();
-        Await.until("the failure is reported", Await.LONGEST, () -> !cluster.reported.isEmpty());
+        Await.until("the failure is reported", Await.MAX_TIMEOUT, () -> !cluster.reported.isEmpty());
         assertThat(cluster.reported).containsExactly(cluster.server(1).url());
     }
 
     @Test
-    void aMasterOfTheReferenceIsToldOnce() throws Exception {
-        cluster.takesReports = false;
+    void stopsReportingToSeaweedMaster() throws Exception {
+        cluster.acceptsReports = false;
         cluster.server(0).stop();
         failToStore();
-        Await.until("the master receives a report", Await.LONGEST, () -> !cluster.reported.isEmpty());
+        Await.until("the master receives a report", Await.MAX_TIMEOUT, () -> !cluster.reported.isEmpty());
         for (int i = 0; i < ROUNDS; i++) {
             nanos.addAndGet(Duration.ofSeconds(2).toNanos());
             failToStore();

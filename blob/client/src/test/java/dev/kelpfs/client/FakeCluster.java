@@ -29,7 +29,7 @@ final class FakeCluster implements AutoCloseable {
     /** Byte counts after which the next GET responses are aborted; each is used once. */
     final Queue<Integer> cuts = new ConcurrentLinkedQueue<>();
     /** If true, the data sent before an abort is corrupted. */
-    volatile boolean damagesBeforeCut;
+    volatile boolean corruptsBeforeCut;
     final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     final List<String> batchDeleted = Collections.synchronizedList(new ArrayList<>());
     final Map<String, StoredForm> files = new ConcurrentHashMap<>();
@@ -37,7 +37,7 @@ final class FakeCluster implements AutoCloseable {
     /** Servers reported by clients, in order. */
     final List<String> reported = Collections.synchronizedList(new ArrayList<>());
     /** If true, the master supports failure reports; SeaweedFS masters do not. */
-    volatile boolean takesReports = true;
+    volatile boolean acceptsReports = true;
     /** Token required by the volume servers, or empty for none. */
     volatile String token = "";
 
@@ -64,12 +64,12 @@ final class FakeCluster implements AutoCloseable {
 
     private final class Reports extends MastersGrpc.MastersImplBase {
         @Override
-        public void reportFailedWrite(FailedWrite report, StreamObserver<FailedWriteNoted> answer) {
+        public void reportFailedWrite(FailedWrite report, StreamObserver<FailedWriteNoted> observer) {
             reported.add(report.getServer());
-            if (takesReports) {
-                answer.onNext(FailedWriteNoted.getDefaultInstance());
-                answer.onCompleted();
-            } else super.reportFailedWrite(report, answer);
+            if (acceptsReports) {
+                observer.onNext(FailedWriteNoted.getDefaultInstance());
+                observer.onCompleted();
+            } else super.reportFailedWrite(report, observer);
         }
     }
 

@@ -28,7 +28,7 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
     /** Failures to return for the next requests; each is used once. */
     final Queue<Status> failures = new ConcurrentLinkedQueue<>();
     final List<AssignRequest> assigns = Collections.synchronizedList(new ArrayList<>());
-    final AtomicInteger lookUps = new AtomicInteger();
+    final AtomicInteger lookups = new AtomicInteger();
     final AtomicInteger streams = new AtomicInteger();
     /** If true, assign requests get no response, as with a paused process. */
     volatile boolean hangs;
@@ -89,21 +89,21 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
     }
 
     @Override
-    public void assign(AssignRequest request, StreamObserver<AssignResponse> answer) {
+    public void assign(AssignRequest request, StreamObserver<AssignResponse> response) {
         assigns.add(request);
         if (hangs) return;
         Status failure = failures.poll();
         if (failure != null) {
-            answer.onError(failure.asRuntimeException());
+            response.onError(failure.asRuntimeException());
             return;
         }
-        answer.onNext(assigned(request));
-        answer.onCompleted();
+        response.onNext(assigned(request));
+        response.onCompleted();
     }
 
     @Override
-    public StreamObserver<AssignRequest> streamAssign(StreamObserver<AssignResponse> answers) {
-        if (!streaming) return super.streamAssign(answers);
+    public StreamObserver<AssignRequest> streamAssign(StreamObserver<AssignResponse> responses) {
+        if (!streaming) return super.streamAssign(responses);
         streams.incrementAndGet();
         return new StreamObserver<>() {
             private boolean over;
@@ -114,12 +114,12 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
                 assigns.add(request);
                 Status failure = failures.poll();
                 if (failure == null) {
-                    answers.onNext(assigned(request));
+                    responses.onNext(assigned(request));
                 } else if (failure.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                    answers.onNext(AssignResponse.newBuilder().setError(failure.toString()).build());
+                    responses.onNext(AssignResponse.newBuilder().setError(failure.toString()).build());
                 } else {
                     over = true;
-                    answers.onError(failure.asRuntimeException());
+                    responses.onError(failure.asRuntimeException());
                 }
             }
 
@@ -130,66 +130,66 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
 
             @Override
             public void onCompleted() {
-                if (!over) answers.onCompleted();
+                if (!over) responses.onCompleted();
             }
         };
     }
 
     private AssignResponse assigned(AssignRequest request) {
         String fid = String.format("3,%02x637037d6", nextKey.getAndIncrement());
-        AssignResponse.Builder answer = AssignResponse.newBuilder()
+        AssignResponse.Builder response = AssignResponse.newBuilder()
                 .setFid(fid).setCount(request.getCount()).setAuth(cluster.token)
                 .setLocation(cluster.server(holders.get(0)).location());
-        holders.stream().skip(1).forEach(server -> answer.addReplicas(cluster.server(server).location()));
-        return answer.build();
+        holders.stream().skip(1).forEach(server -> response.addReplicas(cluster.server(server).location()));
+        return response.build();
     }
 
     @Override
-    public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> answer) {
-        lookUps.incrementAndGet();
+    public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> response) {
+        lookups.incrementAndGet();
         LookupVolumeResponse.Builder found = LookupVolumeResponse.newBuilder();
-        for (String asked : request.getVolumeOrFileIdsList()) {
-            String volume = asked.split(",")[0];
+        for (String requested : request.getVolumeOrFileIdsList()) {
+            String volume = requested.split(",")[0];
             VolumeIdLocation.Builder entry = VolumeIdLocation.newBuilder().setVolumeOrFileId(volume);
             if (volume.equals("3")) holders.forEach(server -> entry.addLocations(cluster.server(server).location()));
             else entry.setError(volume.equals("5") ? "volume id 5 is only on disconnected servers (10.0.0.9:8080); start one of them"
                     : "volume id " + volume + " not found");
-            if (asked.contains(",")) entry.setAuth(writeToken.isEmpty() ? cluster.token : writeToken);
+            if (requested.contains(",")) entry.setAuth(writeToken.isEmpty() ? cluster.token : writeToken);
             found.addVolumeIdLocations(entry);
         }
-        answer.onNext(found.build());
-        answer.onCompleted();
+        response.onNext(found.build());
+        response.onCompleted();
     }
 
     @Override
     public void getMasterConfiguration(
-            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> answer) {
-        answer.onNext(GetMasterConfigurationResponse.newBuilder().setLeader(leader).build());
-        answer.onCompleted();
+            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
+        response.onNext(GetMasterConfigurationResponse.newBuilder().setLeader(leader).build());
+        response.onCompleted();
     }
 
     @Override
-    public StreamObserver<KeepConnectedRequest> keepConnected(StreamObserver<KeepConnectedResponse> answers) {
+    public StreamObserver<KeepConnectedRequest> keepConnected(StreamObserver<KeepConnectedResponse> responses) {
         return new StreamObserver<>() {
             @Override
             public void onNext(KeepConnectedRequest hello) {
-                answers.onNext(message(VolumeLocation.newBuilder().setLeader(leader)));
+                responses.onNext(message(VolumeLocation.newBuilder().setLeader(leader)));
                 if (!leader.isEmpty()) {
-                    answers.onCompleted();
+                    responses.onCompleted();
                     return;
                 }
-                for (int server : holders) answers.onNext(message(at(server).addNewVids(3)));
-                followers.add(answers);
+                for (int server : holders) responses.onNext(message(at(server).addNewVids(3)));
+                followers.add(responses);
             }
 
             @Override
             public void onError(Throwable cut) {
-                followers.remove(answers);
+                followers.remove(responses);
             }
 
             @Override
             public void onCompleted() {
-                if (followers.remove(answers)) answers.onCompleted();
+                if (followers.remove(responses)) responses.onCompleted();
             }
         };
     }

@@ -32,7 +32,7 @@ final class FakeVolumeServer implements AutoCloseable {
     /** If true, requests get no response, as with a paused process. */
     volatile boolean hangs;
     /** Number of requests left without a response. */
-    final AtomicInteger unanswered = new AtomicInteger();
+    final AtomicInteger hungRequests = new AtomicInteger();
 
     FakeVolumeServer(FakeCluster cluster, RpcRuntime runtime, ExecutorService threads) throws IOException {
         this.cluster = cluster;
@@ -78,7 +78,7 @@ final class FakeVolumeServer implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (hangs) {
-                unanswered.incrementAndGet();
+                hungRequests.incrementAndGet();
                 new CountDownLatch(1).await();
             }
             String path = exchange.getRequestURI().getPath();
@@ -90,8 +90,8 @@ final class FakeVolumeServer implements AutoCloseable {
                 respond(exchange, failure, "injected failure".getBytes(StandardCharsets.UTF_8));
                 return;
             }
-            String brought = exchange.getRequestHeaders().getFirst("Authorization");
-            if (!cluster.token.isEmpty() && !("Bearer " + cluster.token).equals(brought)) {
+            String authorization = exchange.getRequestHeaders().getFirst("Authorization");
+            if (!cluster.token.isEmpty() && !("Bearer " + cluster.token).equals(authorization)) {
                 respond(exchange, 401, "wrong jwt".getBytes(StandardCharsets.UTF_8));
                 return;
             }
@@ -165,7 +165,7 @@ final class FakeVolumeServer implements AutoCloseable {
         }
         exchange.sendResponseHeaders(status, body.length);
         byte[] sent = body.clone();
-        if (cluster.damagesBeforeCut) sent[0]++;
+        if (cluster.corruptsBeforeCut) sent[0]++;
         exchange.getResponseBody().write(sent, 0, Math.min(cut, sent.length - 1));
         exchange.getResponseBody().flush();
     }
@@ -177,12 +177,12 @@ final class FakeVolumeServer implements AutoCloseable {
 
     private final class Administration extends VolumeServerGrpc.VolumeServerImplBase {
         @Override
-        public void batchDelete(BatchDeleteRequest request, StreamObserver<BatchDeleteResponse> answer) {
+        public void batchDelete(BatchDeleteRequest request, StreamObserver<BatchDeleteResponse> observer) {
             cluster.requests.add("BatchDelete of " + request.getFileIdsCount());
             BatchDeleteResponse.Builder results = BatchDeleteResponse.newBuilder();
             for (String id : request.getFileIdsList()) results.addResults(delete(id));
-            answer.onNext(results.build());
-            answer.onCompleted();
+            observer.onNext(results.build());
+            observer.onCompleted();
         }
 
         private DeleteResult delete(String id) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a client learns volume locations. */
 class FollowTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
     private static final VolumeId THREE = new VolumeId(3);
     private static final ServerAddress M1 = ServerAddress.parse("m1:9333");
     private static final ServerAddress M2 = ServerAddress.parse("m2:9333");
@@ -38,7 +38,7 @@ class FollowTest {
     }
 
     @Test
-    void aNewStreamReplacesWhatAnOlderOneSaidVolumeByVolume() {
+    void newStreamReplacesOldLocationsPerVolume() {
         VolumeLocationMap map = new VolumeLocationMap(100);
         map.begin();
         map.apply(at("a:1").addNewVids(3).addNewVids(4).build());
@@ -55,7 +55,7 @@ class FollowTest {
     }
 
     @Test
-    void aStreamThatSaidWhereItsPictureEndsLeavesNothingOfOlderOnes() {
+    void completeSnapshotDropsStaleLocations() {
         VolumeLocationMap map = new VolumeLocationMap(100);
         map.begin();
         map.apply(at("a:1").addNewVids(3).addNewVids(4).addNewEcVids(5).build());
@@ -69,14 +69,14 @@ class FollowTest {
     }
 
     @Test
-    void aMapOfAClusterIsCompleteWhenTheLeaderSaysSoAndKeptWhenItIsGone() throws Exception {
+    void mapCompletesOnEndMarkerAndSurvivesLeaderLoss() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         RpcRuntime runtime = RpcRuntime.start(1, threads);
         AtomicLong nanos = new AtomicLong();
         try (FakeCluster cluster = new FakeCluster(1); RpcChannels channels = new RpcChannels(runtime)) {
-            ClientOptions told = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ZERO);
+            ClientOptions base = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ZERO);
             ClientOptions options = new ClientOptions(
-                    told.masters(), told.retryTimeout(), told.requestTimeout(), told.chunks(), told.habits(), nanos::get);
+                    base.masters(), base.retryTimeout(), base.requestTimeout(), base.chunks(), base.behavior(), nanos::get);
             try (ClusterVolumeMap map = ClusterVolumeMap.follow(options, "mirror", "127.0.0.1:1", channels)) {
                 Await.until("the leader's locations arrive", LIMIT, () -> map.known(THREE).size() == 1);
                 assertThat(map.leader()).contains(cluster.masterAddress());
@@ -85,15 +85,15 @@ class FollowTest {
                 cluster.master.send(KeepConnectedResponse.getDefaultInstance());
                 Await.until("the end of the snapshot arrives", LIMIT, map::isComplete);
                 assertThat(map.volumes()).isEqualTo(1);
-                ClusterVolumeMap.LookupResult answer = map.ask(List.of(THREE, new VolumeId(5), new VolumeId(7)));
-                assertThat(answer.found().keySet()).containsExactly(THREE);
-                assertThat(answer.away().keySet()).containsExactly(new VolumeId(5));
+                ClusterVolumeMap.LookupResult result = map.lookUp(List.of(THREE, new VolumeId(5), new VolumeId(7)));
+                assertThat(result.found().keySet()).containsExactly(THREE);
+                assertThat(result.unavailable().keySet()).containsExactly(new VolumeId(5));
 
                 cluster.stopMaster();
                 Await.until("the leader is lost", LIMIT, () -> map.leader().isEmpty());
                 assertThat(map.known(THREE)).hasSize(1);
                 assertThat(map.isComplete()).isTrue();
-                assertThatThrownBy(() -> map.ask(List.of(new VolumeId(7)))).isInstanceOf(KelpException.class);
+                assertThatThrownBy(() -> map.lookUp(List.of(new VolumeId(7)))).isInstanceOf(KelpException.class);
             }
         } finally {
             runtime.close();
@@ -102,14 +102,14 @@ class FollowTest {
     }
 
     @Test
-    void aLeaderOfTheReferenceHasSaidEverythingAfterAWhile() throws Exception {
+    void seaweedSnapshotIsCompleteAfterDelay() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         RpcRuntime runtime = RpcRuntime.start(1, threads);
         AtomicLong nanos = new AtomicLong();
         try (FakeCluster cluster = new FakeCluster(1); RpcChannels channels = new RpcChannels(runtime)) {
-            ClientOptions usual = ClientOptions.of(cluster.masterAddress());
+            ClientOptions defaults = ClientOptions.of(cluster.masterAddress());
             ClientOptions options = new ClientOptions(
-                    usual.masters(), usual.retryTimeout(), usual.requestTimeout(), usual.chunks(), usual.habits(), nanos::get);
+                    defaults.masters(), defaults.retryTimeout(), defaults.requestTimeout(), defaults.chunks(), defaults.behavior(), nanos::get);
             try (ClusterVolumeMap map = ClusterVolumeMap.follow(options, "mirror", "127.0.0.1:1", channels)) {
                 Await.until("what the leader says is known", LIMIT, () -> map.known(THREE).size() == 1);
                 nanos.addAndGet(Duration.ofMillis(1900).toNanos());
@@ -124,7 +124,7 @@ class FollowTest {
     }
 
     @Test
-    void changesAreFollowed() {
+    void appliesChanges() {
         VolumeLocationMap map = new VolumeLocationMap(100);
         map.begin();
         map.apply(at("a:1").addNewVids(3).build());
@@ -142,7 +142,7 @@ class FollowTest {
     }
 
     @Test
-    void itDoesNotGrowBeyondItsBound() {
+    void boundsMapSize() {
         VolumeLocationMap map = new VolumeLocationMap(10);
         map.begin();
         for (int i = 0; i < 100; i++) map.apply(at("a:1").addNewVids(i).build());
@@ -152,7 +152,7 @@ class FollowTest {
     }
 
     @Test
-    void aRoundAsksEveryMasterOnceAndWhoIsNamedFirst() {
+    void triesEachMasterOnceWithLeaderFirst() {
         MasterSelector round = new MasterSelector(List.of(M1, M2), Optional.of(M2), Set.of());
         assertThat(round.next()).contains(M2);
         round.tryLeader(M3);
@@ -163,7 +163,7 @@ class FollowTest {
     }
 
     @Test
-    void whoDidNotAnswerComesLastEvenIfItIsFirstInTheList() {
+    void triesUnresponsiveMasterLast() {
         MasterSelector round = new MasterSelector(List.of(M1, M2, M3), Optional.empty(), Set.of(M1));
         assertThat(List.of(round.next(), round.next(), round.next())).containsExactly(Optional.of(M2), Optional.of(M3), Optional.of(M1));
     }
@@ -173,11 +173,11 @@ class FollowTest {
      * retries.
      */
     @Test
-    void aLeaderThatHangsIsAskedOnce() throws Exception {
-        List<Integer> wanted = List.of(1, 3);
-        List<Integer> asked = List.of();
-        for (int attempt = 0; attempt < 3 && !asked.equals(wanted); attempt++) asked = assignWhileTheLeaderHangs();
-        assertThat(asked).as("calls to the hung master, which is then suspect even with an open stream, and to the healthy one").isEqualTo(wanted);
+    void triesHungLeaderOnce() throws Exception {
+        List<Integer> expected = List.of(1, 3);
+        List<Integer> calls = List.of();
+        for (int attempt = 0; attempt < 3 && !calls.equals(expected); attempt++) calls = assignWhileTheLeaderHangs();
+        assertThat(calls).as("calls to the hung master, which is then suspect even with an open stream, and to the healthy one").isEqualTo(expected);
     }
 
     /**
@@ -193,14 +193,14 @@ class FollowTest {
             Await.until("the client follows the first master", LIMIT, () -> paused.master.followerCount() == 1);
             paused.master.hangs = true;
             for (int i = 0; i < 3; i++) kelp.assign(Placement.DEFAULT, 1);
-            List<Integer> asked = List.of(paused.master.assigns.size(), healthy.master.assigns.size());
+            List<Integer> calls = List.of(paused.master.assigns.size(), healthy.master.assigns.size());
             Await.until("the client follows the other master", LIMIT, () -> healthy.master.followerCount() == 1);
-            return asked;
+            return calls;
         }
     }
 
     @Test
-    void oneThatFollowsDoesNotAsk() throws Exception {
+    void followingClientSkipsLookups() throws Exception {
         try (FakeCluster cluster = new FakeCluster(2);
                 KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()))) {
             FileId id = client.put(NewFile.of(new byte[1]), Placement.DEFAULT).id();
@@ -213,26 +213,26 @@ class FollowTest {
                 return client.locate(new VolumeId(8)).size() == 1;
             });
 
-            int before = cluster.master.lookUps.get();
+            int before = cluster.master.lookups.get();
             assertThat(client.locate(THREE)).singleElement().satisfies(
                     server -> assertThat(server.url()).isEqualTo(cluster.server(0).url()));
-            assertThat(cluster.master.lookUps).hasValue(before);
+            assertThat(cluster.master.lookups).hasValue(before);
         }
     }
 
     @Test
-    void oneThatDoesNotFollowAsksOnce() throws IOException {
+    void nonFollowingClientLooksUpOnce() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2);
                 KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withoutFollowing())) {
             FileId id = client.put(NewFile.of(new byte[1]), Placement.DEFAULT).id();
             for (int i = 0; i < 5; i++) client.get(id).orElseThrow().readAll();
-            assertThat(cluster.master.lookUps).hasValue(1);
+            assertThat(cluster.master.lookups).hasValue(1);
             assertThat(cluster.master.followerCount()).isZero();
         }
     }
 
     @Test
-    void aVolumeThatHasMovedIsFoundAnew() throws IOException {
+    void relocatesMovedVolume() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2);
                 KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withoutFollowing())) {
             cluster.master.holders = List.of(0);
@@ -246,7 +246,7 @@ class FollowTest {
     }
 
     @Test
-    void theNamedLeaderIsFollowed() throws Exception {
+    void followsReportedLeader() throws Exception {
         try (FakeCluster follower = new FakeCluster(1); FakeCluster leading = new FakeCluster(1)) {
             follower.master.leader = leading.masterAddress().withBothPorts();
             try (KelpClient client = KelpClient.connect(ClientOptions.of(follower.masterAddress()))) {
@@ -259,7 +259,7 @@ class FollowTest {
 
     /** If only the backoff were reset, the first call after a failure would race ahead of the reconnect and fail. */
     @Test
-    void theFirstCallReachesAMasterThatIsBack() throws Exception {
+    void firstCallAfterMasterRestartSucceeds() throws Exception {
         try (FakeCluster cluster = new FakeCluster(1)) {
             // A following client reconnects in the background, possibly just before the master is back, and the call
             // would share that failure.
@@ -276,7 +276,7 @@ class FollowTest {
     }
 
     @Test
-    void whenAMasterIsGoneAnotherIsFollowed() throws Exception {
+    void failsOverToAnotherMaster() throws Exception {
         try (FakeCluster first = new FakeCluster(1); FakeCluster second = new FakeCluster(1);
                 KelpClient client = KelpClient.connect(ClientOptions.of(first.masterAddress(), second.masterAddress()))) {
             client.locate(THREE);

@@ -59,7 +59,7 @@ class KelpClientTest {
     }
 
     @Test
-    void whatIsKeptBesideTheContentIsSent() throws IOException {
+    void sendsFileMetadata() throws IOException {
         NewFile file = HELLO.changedAt(Instant.ofEpochSecond(1_700_000_000)).with("Owner", "kim").with("owner", "lee").synced();
 
         StoredForm form = stored(client.put(file, Placement.DEFAULT).id());
@@ -71,13 +71,13 @@ class KelpClientTest {
     }
 
     @Test
-    void dataThatIsCompressedAlreadyIsMarked() throws IOException {
+    void marksPrecompressedData() throws IOException {
         assertThat(stored(client.put(HELLO.gzipped(), Placement.DEFAULT).id()).partHead()).contains("\r\nContent-Encoding: gzip\r\n");
         assertThat(stored(client.put(HELLO, Placement.DEFAULT).id()).partHead()).doesNotContain("Content-Encoding");
     }
 
     @Test
-    void deletedFilesAreReadWhenAskedFor() throws IOException {
+    void readsDeletedFilesOnRequest() throws IOException {
         FileId id = client.put(HELLO, Placement.DEFAULT).id();
         try (KelpClient catalogue = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withDeletedFiles())) {
             catalogue.get(id).orElseThrow().close();
@@ -87,7 +87,7 @@ class KelpClientTest {
     }
 
     @Test
-    void storesAFileOfThisMachine(@TempDir Path directory) throws IOException {
+    void storesLocalFile(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("notes.txt");
         Files.writeString(file, "some notes");
         Path empty = Files.createFile(directory.resolve("empty"));
@@ -104,34 +104,34 @@ class KelpClientTest {
     }
 
     @Test
-    void saysWhereTheFileShouldGo() throws IOException {
-        Assignment place = client.assign(
+    void sendsPlacementOptions() throws IOException {
+        Assignment assignment = client.assign(
                 Placement.DEFAULT.inCollection("pictures").replicated("001").withTtl(Ttl.parse("7d")).onDisk("ssd")
                         .inDataCenter("dc1").inRack("r1"), 3);
 
-        AssignRequest asked = cluster.master.assigns.get(0);
-        assertThat(asked.getCollection()).isEqualTo("pictures");
-        assertThat(asked.getReplication()).isEqualTo("001");
-        assertThat(asked.getTtl()).isEqualTo("1w");
-        assertThat(asked.getDiskType()).isEqualTo("ssd");
-        assertThat(asked.getDataCenter() + asked.getRack()).isEqualTo("dc1r1");
-        assertThat(asked.getCount()).isEqualTo(3);
-        assertThat(place.at(2).id()).isEqualTo(FileId.parse("3,01637037d6_2"));
-        assertThatThrownBy(() -> place.at(3)).hasMessageContaining("between 0 and 2");
+        AssignRequest sent = cluster.master.assigns.get(0);
+        assertThat(sent.getCollection()).isEqualTo("pictures");
+        assertThat(sent.getReplication()).isEqualTo("001");
+        assertThat(sent.getTtl()).isEqualTo("1w");
+        assertThat(sent.getDiskType()).isEqualTo("ssd");
+        assertThat(sent.getDataCenter() + sent.getRack()).isEqualTo("dc1r1");
+        assertThat(sent.getCount()).isEqualTo(3);
+        assertThat(assignment.at(2).id()).isEqualTo(FileId.parse("3,01637037d6_2"));
+        assertThatThrownBy(() -> assignment.at(3)).hasMessageContaining("between 0 and 2");
     }
 
     @Test
-    void storesUnderEachIdOfAnAssignment() throws IOException {
-        Assignment place = client.assign(Placement.DEFAULT, 2);
+    void storesUnderAnyAssignedId() throws IOException {
+        Assignment assignment = client.assign(Placement.DEFAULT, 2);
 
-        StoredFile second = client.upload(place.at(1), HELLO);
+        StoredFile second = client.upload(assignment.at(1), HELLO);
 
         assertThat(second.id()).isEqualTo(FileId.parse("3,02637037d6"));
         assertThat(cluster.requests).containsExactly("POST /3,01637037d6_1");
     }
 
     @Test
-    void anUploadThatAServerFailsIsTriedUnderAnotherIdAndTheFirstIsDiscarded() throws IOException {
+    void retriesUploadWithNewIdAndDeletesOldOne() throws IOException {
         cluster.failures.add(500);
 
         StoredFile stored = client.put(HELLO, Placement.DEFAULT);
@@ -141,25 +141,25 @@ class KelpClientTest {
     }
 
     @Test
-    void anUploadUnderAGivenIdGoesToTheOtherServerWhenOneFails() throws IOException {
-        Assignment place = client.assign(Placement.DEFAULT, 1);
+    void uploadWithFixedIdFailsOver() throws IOException {
+        Assignment assignment = client.assign(Placement.DEFAULT, 1);
         cluster.server(0).stop();
 
-        assertThat(client.upload(place, HELLO).url()).startsWith(cluster.server(1).url());
-        assertThat(stored(place.id()).content()).hasSize(5);
+        assertThat(client.upload(assignment, HELLO).url()).startsWith(cluster.server(1).url());
+        assertThat(stored(assignment.id()).content()).hasSize(5);
     }
 
     @Test
-    void anUploadThatIsRefusedIsNotTriedAgain() {
+    void doesNotRetryRejectedUpload() {
         cluster.failures.add(400);
 
         assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("returned 400: injected failure")
-                .isInstanceOfSatisfying(KelpException.class, refused -> assertThat(refused.httpStatus()).hasValue(400));
+                .isInstanceOfSatisfying(KelpException.class, rejected -> assertThat(rejected.httpStatus()).hasValue(400));
         assertThat(cluster.requests).hasSize(1);
     }
 
     @Test
-    void anUploadThatAlwaysFailsEnds() {
+    void limitsUploadAttempts() {
         for (int i = 0; i < 100; i++) cluster.failures.add(503);
 
         assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("returned 503");
@@ -175,7 +175,7 @@ class KelpClientTest {
     }
 
     @Test
-    void aReadThatBreaksOffGoesOnWhereItWas() throws IOException {
+    void resumesAbortedRead() throws IOException {
         byte[] content = new byte[100_000];
         for (int i = 0; i < content.length; i++) content[i] = (byte) (i * 31 >>> 3);
         StoredFile stored = client.put(NewFile.of(content), Placement.DEFAULT);
@@ -190,16 +190,16 @@ class KelpClientTest {
 
     /** A server that detects corruption while sending a file aborts the response before the end. */
     @Test
-    void aReadThatBreaksOffFailsWhenItsStartWasDamaged() throws IOException {
+    void resumedReadFailsOnCorruptPrefix() throws IOException {
         StoredFile stored = client.put(NewFile.of(new byte[100_000]), Placement.DEFAULT);
-        cluster.damagesBeforeCut = true;
+        cluster.corruptsBeforeCut = true;
         cluster.cuts.add(90_000);
         assertThatThrownBy(() -> client.get(stored.id()).orElseThrow().readAll()).hasStackTraceContaining("corrupt");
         assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(new byte[100_000]);
     }
 
     @Test
-    void aReadThatBreaksOffFailsWhenTheRestIsOfAnotherContent() throws IOException {
+    void resumedReadFailsOnChangedContent() throws IOException {
         StoredFile stored = client.put(NewFile.of(new byte[1000]), Placement.DEFAULT);
         // Several aborts, because the HTTP client retries a request if it sees the connection close before the start of
         // the response.
@@ -212,7 +212,7 @@ class KelpClientTest {
     }
 
     @Test
-    void readsParts() throws IOException {
+    void readsRanges() throws IOException {
         FileId id = client.put(NewFile.of("0123456789".getBytes(UTF_8)), Placement.DEFAULT).id();
 
         FileContent middle = client.get(id, ByteRange.of(2, 3)).orElseThrow();
@@ -223,11 +223,11 @@ class KelpClientTest {
         assertThat(client.get(id, ByteRange.from(7)).orElseThrow().readAll()).isEqualTo("789".getBytes(UTF_8));
         assertThat(client.get(id, ByteRange.last(2)).orElseThrow().readAll()).isEqualTo("89".getBytes(UTF_8));
         assertThatThrownBy(() -> client.get(id, ByteRange.from(10)))
-                .isInstanceOfSatisfying(KelpException.class, refused -> assertThat(refused.httpStatus()).hasValue(416));
+                .isInstanceOfSatisfying(KelpException.class, rejected -> assertThat(rejected.httpStatus()).hasValue(416));
     }
 
     @Test
-    void tellsAboutAFileWithoutReadingIt() throws IOException {
+    void returnsFileInfoWithoutBody() throws IOException {
         FileId id = client.put(HELLO, Placement.DEFAULT).id();
 
         FileInfo info = client.info(id).orElseThrow();
@@ -240,7 +240,7 @@ class KelpClientTest {
     }
 
     @Test
-    void aFailureOfAllServersSaysWhoAnsweredWhat() throws IOException {
+    void reportsResponseWhenAllServersFail() throws IOException {
         StoredFile stored = client.put(HELLO, Placement.DEFAULT);
         cluster.failures.addAll(List.of(500, 500, 500, 500));
 
@@ -248,7 +248,7 @@ class KelpClientTest {
     }
 
     @Test
-    void aDeleteThatFailsHalfWayReachesEveryServer() throws IOException {
+    void partiallyFailedDeleteReachesEveryServer() throws IOException {
         StoredFile stored = client.put(HELLO, Placement.DEFAULT);
         cluster.failures.add(500);
 
@@ -258,13 +258,13 @@ class KelpClientTest {
     }
 
     @Test
-    void aVolumeThatNobodyKnowsHasNoFiles() throws IOException {
+    void unknownVolumeHasNoFiles() throws IOException {
         assertThat(client.get(FileId.parse("99,01637037d6"))).isEmpty();
         assertThat(client.delete(FileId.parse("99,01637037d6"))).isFalse();
     }
 
     @Test
-    void guardedServersSeeATokenOnceTheyHaveAskedForOne() throws IOException {
+    void sendsTokensAfterFirstChallenge() throws IOException {
         cluster.token = "secret";
 
         FileId id = client.put(HELLO, Placement.DEFAULT).id();
@@ -276,37 +276,37 @@ class KelpClientTest {
     }
 
     @Test
-    void anIdWhoseTokenHasExpiredGetsAnotherToken() throws IOException {
+    void refreshesExpiredToken() throws IOException {
         cluster.token = "first";
-        Assignment place = client.assign(Placement.DEFAULT, 2);
+        Assignment assignment = client.assign(Placement.DEFAULT, 2);
         cluster.token = "second";
 
-        assertThat(client.upload(place.at(1), HELLO).bytes()).isEqualTo(5);
+        assertThat(client.upload(assignment.at(1), HELLO).bytes()).isEqualTo(5);
 
         cluster.master.writeToken = "of another cluster";
         cluster.token = "third";
-        assertThatThrownBy(() -> client.upload(place, HELLO)).as("the token is refreshed only once").hasMessageContaining("401");
+        assertThatThrownBy(() -> client.upload(assignment, HELLO)).as("the token is refreshed only once").hasMessageContaining("401");
     }
 
     /** Regression test: every modification waited 30 seconds for unreachable masters. */
     @Test
-    void aClientThatReachesOnlyAFilerDoesNotWaitForMasters() throws IOException {
+    void filerOnlyClientDoesNotWaitForMasters() throws IOException {
         cluster.token = "secret";
         ServerAddress filer = ServerAddress.parse(cluster.server(0).url());
-        try (KelpClient far = KelpClient.connect(ClientOptions.of(FakeCluster.deadMaster()).through(filer))) {
-            assertThatThrownBy(() -> far.delete(FileId.parse("3,01637037d6"))).hasMessageContaining("requires a token from a master");
+        try (KelpClient remote = KelpClient.connect(ClientOptions.of(FakeCluster.deadMaster()).through(filer))) {
+            assertThatThrownBy(() -> remote.delete(FileId.parse("3,01637037d6"))).hasMessageContaining("requires a token from a master");
         }
     }
 
     @Test
-    void publicAddressesAreUsedWhenAskedFor() throws IOException {
+    void usesPublicUrlsOnRequest() throws IOException {
         try (KelpClient outside = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withPublicUrls())) {
             assertThat(outside.put(HELLO, Placement.DEFAULT).url()).startsWith("localhost:");
         }
     }
 
     @Test
-    void waitsForAMasterThatIsNotReadyAndFollowsToOneThatAnswers() throws IOException {
+    void retriesPastDeadAndUnreadyMasters() throws IOException {
         cluster.master.failures.addAll(List.of(
                 Status.UNAVAILABLE.withDescription("raft.Server: Not current leader"),
                 Status.RESOURCE_EXHAUSTED.withDescription("growth in progress")));
@@ -318,7 +318,7 @@ class KelpClientTest {
     }
 
     @Test
-    void asksTheLeaderThatAnotherMasterNames() throws IOException {
+    void followsLeaderHint() throws IOException {
         try (FakeCluster follower = new FakeCluster(1)) {
             follower.master.leader = cluster.masterAddress().withBothPorts();
             follower.master.failures.add(Status.UNAVAILABLE.withDescription("raft.Server: Not current leader"));
@@ -332,7 +332,7 @@ class KelpClientTest {
     }
 
     @Test
-    void aRefusalOfTheMasterIsFinal() {
+    void doesNotRetryMasterRejection() {
         cluster.master.failures.add(Status.UNKNOWN.withDescription("unexpected replication type: abc"));
 
         assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1)).hasMessageContaining("unexpected replication type: abc");
@@ -340,7 +340,7 @@ class KelpClientTest {
     }
 
     @Test
-    void patienceEndsWithTheMastersNamed() throws IOException {
+    void retryTimeoutNamesMasters() throws IOException {
         ServerAddress dead = FakeCluster.deadMaster();
         try (KelpClient other = KelpClient.connect(ClientOptions.of(dead).withRetryTimeout(Duration.ofMillis(200)))) {
             assertThatThrownBy(() -> other.assign(Placement.DEFAULT, 1)).hasMessageContaining(dead.toString())

@@ -25,16 +25,16 @@ class SilentServerTest {
     private static final VolumeLookup FOUND = new VolumeLookup(Map.of(THREE, SERVERS), Map.of());
 
     private final AtomicLong nanos = new AtomicLong();
-    private final ClientOptions options = at(ClientOptions.of(List.of(new ServerAddress("127.0.0.1", 1, 2))));
+    private final ClientOptions options = withTestClock(ClientOptions.of(List.of(new ServerAddress("127.0.0.1", 1, 2))));
 
-    private ClientOptions at(ClientOptions usual) {
+    private ClientOptions withTestClock(ClientOptions defaults) {
         return new ClientOptions(
-                usual.masters(), usual.retryTimeout(), usual.requestTimeout(), usual.chunks(), usual.habits(), nanos::get);
+                defaults.masters(), defaults.retryTimeout(), defaults.requestTimeout(), defaults.chunks(), defaults.behavior(), nanos::get);
     }
 
     /** Regression test: the server stalled every read that tried it first, over and over. */
     @Test
-    void readersAvoidASilentServer() throws IOException {
+    void readersAvoidUnresponsiveServer() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2)) {
             ClientOptions near = ClientOptions.of(cluster.masterAddress()).withRequestTimeout(Duration.ofSeconds(3))
                     .near(cluster.server(0).dataCenter());
@@ -42,23 +42,23 @@ class SilentServerTest {
                 StoredFile stored = client.put(NewFile.of(new byte[10]), Placement.DEFAULT);
                 cluster.server(0).hangs = true;
                 for (int i = 0; i < 4; i++) assertThat(client.get(stored.id()).orElseThrow().readAll()).hasSize(10);
-                assertThat(cluster.server(0).unanswered.get()).isPositive().isLessThan(4);
+                assertThat(cluster.server(0).hungRequests.get()).isPositive().isLessThan(4);
             }
         }
     }
 
     /** Regression test: the first server used up the client's entire retry timeout. */
     @Test
-    void anUploadGoesToAnotherServerAlsoIfItsRetryTimeIsShort() throws IOException {
+    void uploadFailsOverDespiteShortRetryTimeout() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2)) {
             cluster.failures.add(500);
             cluster.master.holders = List.of(0);
-            ClientOptions usual = ClientOptions.of(cluster.masterAddress());
+            ClientOptions defaults = ClientOptions.of(cluster.masterAddress());
             // The clock advances one second on every read.
-            ClientOptions hurried = new ClientOptions(
-                    usual.masters(), Duration.ofMillis(200), usual.requestTimeout(), usual.chunks(), usual.habits(),
+            ClientOptions shortRetry = new ClientOptions(
+                    defaults.masters(), Duration.ofMillis(200), defaults.requestTimeout(), defaults.chunks(), defaults.behavior(),
                     () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
-            try (KelpClient client = KelpClient.connect(hurried)) {
+            try (KelpClient client = KelpClient.connect(shortRetry)) {
                 StoredFile stored =
                         client.put(NewFile.of(new byte[10]), Placement.DEFAULT, first -> cluster.master.holders = List.of(1));
                 assertThat(stored.url()).contains(cluster.server(1).url());
@@ -67,26 +67,26 @@ class SilentServerTest {
     }
 
     @Test
-    void eachStepLeavesTimeForTheOthers() {
+    void splitsTimeBudgetAcrossSteps() {
         TimeLimit time = TimeLimit.ofRead(options);
-        Duration most = Duration.ofMinutes(1);
-        assertThat(time.share(3, most)).isEqualTo(Duration.ofSeconds(10));
+        Duration max = Duration.ofMinutes(1);
+        assertThat(time.share(3, max)).isEqualTo(Duration.ofSeconds(10));
         assertThat(time.share(3, Duration.ofSeconds(2))).isEqualTo(Duration.ofSeconds(2));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
-        assertThat(time.share(2, most)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(time.share(2, max)).isEqualTo(Duration.ofSeconds(10));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(21));
         assertThat(time.left()).isZero();
-        assertThat(time.share(1, most)).as("final attempt").isEqualTo(Duration.ofSeconds(1));
+        assertThat(time.share(1, max)).as("final attempt").isEqualTo(Duration.ofSeconds(1));
     }
 
     /** Regression test: readers of one volume queued behind each other's lookups. */
     @Test
-    void aReaderWaitsForTheLookupOfAnotherOnlyAsLongAsItMay() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
-        CountDownLatch answered = new CountDownLatch(1);
+    void sharedLookupRespectsReaderDeadline() throws Exception {
+        CountDownLatch lookupStarted = new CountDownLatch(1);
+        CountDownLatch lookupReleased = new CountDownLatch(1);
         VolumeLocations locations = locations(() -> {
-            asked.countDown();
-            answered.await();
+            lookupStarted.countDown();
+            lookupReleased.await();
             return FOUND;
         });
         CompletableFuture<List<Location>> first = CompletableFuture.supplyAsync(() -> {
@@ -96,12 +96,12 @@ class SilentServerTest {
                 throw new IllegalStateException(failed);
             }
         });
-        asked.await();
+        lookupStarted.await();
         TimeLimit late = TimeLimit.ofRead(options);
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(31));
         assertThatThrownBy(() -> locations.find(THREE, late)).isInstanceOfSatisfying(
                 KelpException.class, failed -> assertThat(failed.reason()).isEqualTo(KelpException.Reason.UNAVAILABLE));
-        answered.countDown();
+        lookupReleased.countDown();
         assertThat(first.get()).isEqualTo(SERVERS);
         assertThat(locations.find(THREE, late)).isEqualTo(SERVERS);
     }
@@ -111,7 +111,7 @@ class SilentServerTest {
      * recovered.
      */
     @Test
-    void knownServersStayKnownWhileNoMasterAnswers() throws KelpException {
+    void keepsCachedLocationsWhileMasterIsDown() throws KelpException {
         int[] lookups = new int[1];
         VolumeLocations locations = locations(() -> {
             if (lookups[0]++ == 0) return FOUND;
@@ -127,10 +127,10 @@ class SilentServerTest {
         VolumeLookup get() throws KelpException, InterruptedException;
     }
 
-    private VolumeLocations locations(Response answer) {
+    private VolumeLocations locations(Response response) {
         return new VolumeLocations(options, new VolumeLocationMap(10), (volume, time) -> {
             try {
-                return answer.get();
+                return response.get();
             } catch (InterruptedException interrupted) {
                 throw new IllegalStateException(interrupted);
             }

@@ -28,7 +28,7 @@ import dev.kelpfs.master.recovery.EarlyPings;
 import dev.kelpfs.master.recovery.FailedWriteReports;
 import dev.kelpfs.master.recovery.NodeRecovery;
 import dev.kelpfs.master.recovery.StandbyTopology;
-import dev.kelpfs.master.registry.FilerNames;
+import dev.kelpfs.master.registry.FilerStoreTracker;
 import dev.kelpfs.master.registry.MovedServers;
 import dev.kelpfs.master.registry.NodeRemoval;
 import dev.kelpfs.master.registry.RegistryUpdater;
@@ -72,12 +72,12 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterController.class);
-    private static final Duration TICK = Duration.ofSeconds(2);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(2);
     /**
      * SeaweedFS servers need up to 11 s to reconnect to a new leader. Servers that have not reconnected within this
      * time are considered down.
      */
-    private static final Duration RECONNECT_LIMIT = Duration.ofSeconds(30);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Name of the lock that an admin server holds while it is running. */
     private static final String ADMIN_SERVER_LOCK = "admin-server";
@@ -90,7 +90,7 @@ final class ClusterController implements AutoCloseable {
     final HeartbeatStreams heartbeats;
     final FailedWriteReports failedWrites;
     final NodeRemoval nodeRemoval;
-    final FilerNames filerNames;
+    final FilerStoreTracker filerStores;
     private final MovedServers movedServers;
     final CollectionRemover collections;
     final AdminLocks locks;
@@ -118,12 +118,12 @@ final class ClusterController implements AutoCloseable {
     private final Ticker ticker;
     private final StateLog log;
     private final long term;
-    private final PeriodicTask pulse;
+    private final PeriodicTask periodicCheck;
     /** Confined to the periodic check's thread. */
     private boolean isComparisonDue = true;
     /** When a server last joined the topology. */
     private volatile long lastJoinNanos;
-    private volatile boolean over;
+    private volatile boolean closed;
     /** Set once every server that was up at the start of this term is accounted for. */
     private volatile boolean noneAwaited;
 
@@ -143,8 +143,8 @@ final class ClusterController implements AutoCloseable {
             RpcChannels channels,
             MasterMetrics metrics, ExecutorService threads) {
         this.ticker = ticker;
-        this.pulse = new PeriodicTask(
-                "checking the topology", Thread.ofVirtual().name("kelp-master-pulse").factory(), ticker, TICK, this::tick);
+        this.periodicCheck = new PeriodicTask(
+                "checking the topology", Thread.ofVirtual().name("kelp-master-pulse").factory(), ticker, TICK_INTERVAL, this::tick);
         this.log = log;
         this.term = log.leadership().term();
         this.founded = inheritance.founded();
@@ -154,15 +154,15 @@ final class ClusterController implements AutoCloseable {
         this.leadership = new LeadershipStatus(log, address, ticker, config.peers().electionTimeoutWarning());
         this.topology = standby.take(new Announcer());
         ClusterMembers members = new ClusterMembers(clock, random);
-        this.filerNames = new FilerNames(log, members::filers, clock);
+        this.filerStores = new FilerStoreTracker(log, members::filers, clock);
         this.watchers = new LocationSubscriptions(
-                leadership, topology, members, () -> filerNames.compare(false), clock, random, metrics::clientTooSlow);
+                leadership, topology, members, () -> filerStores.reconcile(false), clock, random, metrics::clientTooSlow);
         this.keys = new FileKeys(
-                log, config.sequencer().numbering(config.server().ip() + ':' + address.httpPort(), clock), topology.largestCountedKey(),
+                log, config.sequencer().numbering(config.server().ip() + ':' + address.httpPort(), clock), topology.maxCountedKey(),
                 topology.changeSignal()::advance);
         this.volumeIds = new VolumeIds(log);
         // Commit the keys while the remaining components are created, since the first clients wait for both.
-        if (inheritance.tailWasCut()) skipReservedIds();
+        if (inheritance.tailTruncated()) skipReservedIds();
         keys.start();
         this.registryUpdater = new RegistryUpdater(
                 log, () -> keys.awaitReportedKeysCommitted() && volumeIds.awaitReportedIdsCommitted(), topology, clock, ticker);
@@ -176,42 +176,42 @@ final class ClusterController implements AutoCloseable {
                 topology, new RemoteVolumeCreator(servers), ticker, metrics::volumeCreated, metrics::volumeCreationFailed);
         this.grower = new VolumeGrower(config.growth(), topology, volumeIds, factory, this::growthFacts, ticker, random, threads);
         this.proactiveGrowth = new ProactiveGrowth(
-                config.growth(), topology, grower, leadership::leads, config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0,
+                config.growth(), topology, grower, leadership::isLeader, config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0,
                 random, ticker, threads, registryUpdater::absentCollections, ProactiveGrowth.defaultInterval(random));
         this.assigner = new Assigner(
                 topology, keys, grower, AssignWaitPolicy.DEFAULT, leadership::leaderAge, this::mayAssign, ticker, random, keyRandom,
                 metrics::assignmentFailed);
         this.collections = new CollectionRemover(
-                topology, grower, servers, registryUpdater::disconnectedHolders, filerNames::unserved, threads);
+                topology, grower, servers, registryUpdater::disconnectedHolders, filerStores::unserved, threads);
         this.locks = new AdminLocks(ticker, clock, random, leadership::term);
         this.autoVacuumSwitch = new VacuumSwitch(() -> locks.holder(ADMIN_SERVER_LOCK).isPresent());
         this.vacuumer = new Vacuumer(
-                topology, servers, threads, leadership::leads, config.maintenance().parallelVacuumsPerServer(),
+                topology, servers, threads, leadership::isLeader, config.maintenance().parallelVacuumsPerServer(),
                 config.volumeSizeLimitBytes(), config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
-        this.autoVacuum = new AutoVacuum(vacuumer, autoVacuumSwitch, leadership::leads,
+        this.autoVacuum = new AutoVacuum(vacuumer, autoVacuumSwitch, leadership::isLeader,
                 config.maintenance().garbageThreshold(), ticker, AutoVacuum.defaultInterval(random));
         this.shardRatios = new ReportedRatios(channels);
         this.repairControl = new RepairControl(log, config.maintenance().repair(), ticker, clock);
         this.autoRepair = new AutoRepair(
                 config.maintenance().repair(),
-                new AutoRepair.Cluster(topology::hasAllCopies,
-                        () -> copies(topology.describeRepairable()), () -> copies(topology.describe(VolumeFilter.ALL)),
+                new AutoRepair.Cluster(topology::hasAllReplicas,
+                        () -> replicaView(topology.describeRepairable()), () -> replicaView(topology.describe(VolumeFilter.ALL)),
                         volume -> !registryUpdater.holders(volume).absent().isEmpty(), topology::placementDoubt,
                         this::repairPauseReason),
-                repairControl, leadership::leads, locks, channels, random, ticker);
+                repairControl, leadership::isLeader, locks, channels, random, ticker);
         boolean encodes = !config.maintenance().encoding().collections().isEmpty();
         this.shardRepair = new ShardRepair(
                 config.maintenance().repair(), config.maintenance().encoding(),
-                new ShardRepair.Cluster(topology::hasAllShards, () -> codedVolumes(encodes),
+                new ShardRepair.Cluster(topology::hasAllShards, () -> ecVolumes(encodes),
                         this::repairPauseReason, config.volumeSizeLimitBytes(), clock),
-                repairControl, leadership::leads, locks, ticker, channels, random);
+                repairControl, leadership::isLeader, locks, ticker, channels, random);
         this.heartbeats = new HeartbeatStreams(
                 leadership, topology, keys, volumeIds, metrics, config.volumeSizeLimitBytes(), config.preallocateVolumes());
         this.defaults = new AssignParameters.Defaults(
                 config.defaultReplication(), config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
     }
 
-    private ClusterView copies(TopologyInfo described) {
+    private ClusterView replicaView(TopologyInfo described) {
         return ClusterView.of(described, EcCluster.of(described, shardRatios).readable());
     }
 
@@ -221,10 +221,10 @@ final class ClusterController implements AutoCloseable {
      *
      * @param withPlain whether to include volumes without shards
      */
-    private EcCluster codedVolumes(boolean withPlain) {
-        EcCluster cluster = EcCluster.of(withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeCoded(), shardRatios);
+    private EcCluster ecVolumes(boolean withPlain) {
+        EcCluster cluster = EcCluster.of(withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeErasureCoded(), shardRatios);
         Map<VolumeId, ShardRatio> ratios = new HashMap<>();
-        cluster.coded().forEach((id, volume) -> ratios.put(id, volume.ratio()));
+        cluster.ecVolumes().forEach((id, volume) -> ratios.put(id, volume.ratio()));
         topology.shardRatios(ratios);
         return cluster;
     }
@@ -256,7 +256,7 @@ final class ClusterController implements AutoCloseable {
         nodeRecovery.begin();
         registryUpdater.start();
         nodeRecovery.awaitFirstResponses();
-        pulse.start();
+        periodicCheck.start();
         autoVacuum.start();
         autoRepair.start();
         shardRepair.start();
@@ -268,7 +268,7 @@ final class ClusterController implements AutoCloseable {
      * get one from this term's stale topology, even if the same master is re-elected.
      */
     private boolean mayAssign() {
-        return !over && log.leadership().term() == term && log.holdsLease();
+        return !closed && log.leadership().term() == term && log.holdsLease();
     }
 
     /** Skips a range of keys and volume ids, because the truncated log tail may have held the last reservation. */
@@ -306,8 +306,8 @@ final class ClusterController implements AutoCloseable {
         topology.tick();
         registryUpdater.compareIncompleteServers();
         movedServers.check();
-        filerNames.compare(leadership.leaderAge().compareTo(RECONNECT_LIMIT) > 0);
-        if (isComparisonDue && leadership.leaderAge().compareTo(RECONNECT_LIMIT) > 0) {
+        filerStores.reconcile(leadership.leaderAge().compareTo(RECONNECT_TIMEOUT) > 0);
+        if (isComparisonDue && leadership.leaderAge().compareTo(RECONNECT_TIMEOUT) > 0) {
             registryUpdater.compareAllUpServers();
             isComparisonDue = false;
         }
@@ -316,12 +316,12 @@ final class ClusterController implements AutoCloseable {
     /** Closes the streams and stops the threads. */
     @Override
     public void close() {
-        over = true;
+        closed = true;
         nodeRecovery.close();
         failedWrites.close();
         heartbeats.close();
         watchers.close();
-        pulse.stop();
+        periodicCheck.stop();
         autoVacuum.close();
         autoRepair.close();
         shardRepair.close();

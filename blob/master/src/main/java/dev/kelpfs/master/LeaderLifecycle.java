@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderLifecycle implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLifecycle.class);
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
     /** Maximum time that a request waits for a term to start. */
     private static final Duration MAX_WAIT_FOR_TERM = Duration.ofSeconds(2);
 
     private final StateLog log;
     private final Ticker ticker;
-    private final TermStarter beginner;
+    private final TermStarter starter;
     private final Thread worker = Thread.ofVirtual().name("kelp-master-terms").unstarted(this::work);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
@@ -49,11 +49,11 @@ final class LeaderLifecycle implements AutoCloseable {
         LeaderTerm begin() throws IOException;
     }
 
-    LeaderLifecycle(StateLog log, TermStarter beginner, Ticker ticker) {
+    LeaderLifecycle(StateLog log, TermStarter starter, Ticker ticker) {
         this.log = log;
         this.ticker = ticker;
         this.changed = ticker.newCondition(lock);
-        this.beginner = beginner;
+        this.starter = starter;
     }
 
     void start() {
@@ -113,13 +113,13 @@ final class LeaderLifecycle implements AutoCloseable {
     private void work() {
         try {
             while (true) {
-                boolean settled = follow(log.leadership());
+                boolean settled = reconcile(log.leadership());
                 lock.lock();
                 try {
                     checkedOnce = true;
                     changed.signalAll();
                     while (!leadershipChanged && settled) changed.await();
-                    if (!settled && !leadershipChanged) changed.await(RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+                    if (!settled && !leadershipChanged) changed.await(RETRY_BACKOFF.toNanos(), TimeUnit.NANOSECONDS);
                     leadershipChanged = false;
                 } finally {
                     lock.unlock();
@@ -135,7 +135,7 @@ final class LeaderLifecycle implements AutoCloseable {
      *
      * @return false if this must be retried even without a leadership change
      */
-    private boolean follow(Leadership now) {
+    private boolean reconcile(Leadership now) {
         boolean stillLeads = switch (now) {
             case Leadership.Leading(var term) -> term == currentTermNumber;
             // A standalone master that can no longer write its state keeps serving from the ids it has reserved.
@@ -149,7 +149,7 @@ final class LeaderLifecycle implements AutoCloseable {
         if (!(now instanceof Leadership.Leading(var term)) || current != null) return true;
         try {
             long electedNanos = ticker.nanos();
-            current = beginner.begin();
+            current = starter.begin();
             currentTermNumber = term;
             LOG.info("This master is the leader in term {}, ready {} ms after its election", term, ticker.since(electedNanos).toMillis());
             return true;

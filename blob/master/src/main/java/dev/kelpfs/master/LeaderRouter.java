@@ -29,7 +29,7 @@ final class LeaderRouter {
     private static final Set<String> NEED_LEASE = Set.of("Assign", "StreamAssign", "VolumeGrow", "CollectionDelete", "LeaseAdminToken");
     private static final Set<String> PATHS_WITH_LEASE = Set.of("/dir/assign", "/vol/grow", "/col/delete", "/submit");
     /** Calls that every master serves locally, even if another master forwarded them. */
-    private static final Set<String> ANSWERED_LOCALLY = Set.of("Ping", "GetMasterConfiguration", "SendHeartbeat", "KeepConnected");
+    private static final Set<String> SERVED_LOCALLY = Set.of("Ping", "GetMasterConfiguration", "SendHeartbeat", "KeepConnected");
 
     /**
      * Long-lived streams. If this master is about to become the leader, opening one waits for the term to start, which
@@ -76,8 +76,8 @@ final class LeaderRouter {
     boolean respondsAsLeader(Exchange exchange) throws Exception {
         LeaderTerm term = lifecycle.current();
         if (term == null) return false;
-        boolean canAnswer = log.holdsLease() || !PATHS_WITH_LEASE.contains(exchange.request().path());
-        if (!canAnswer) return false;
+        boolean canServe = log.holdsLease() || !PATHS_WITH_LEASE.contains(exchange.request().path());
+        if (!canServe) return false;
         term.http.handle(exchange);
         return true;
     }
@@ -98,7 +98,7 @@ final class LeaderRouter {
         MethodDescriptor<Q, A> descriptor = follower.getMethodDescriptor();
         String name = descriptor.getFullMethodName();
         boolean needsLease = NEED_LEASE.contains(String.valueOf(descriptor.getBareMethodName()));
-        boolean answeredLocally = ANSWERED_LOCALLY.contains(String.valueOf(descriptor.getBareMethodName()));
+        boolean servedLocally = SERVED_LOCALLY.contains(String.valueOf(descriptor.getBareMethodName()));
         if (LIST_MEMBERS.equals(descriptor.getBareMethodName())) {
             service.addMethod(descriptor, LeaderRouter.<Q, A>handler(membership, name));
             return;
@@ -113,8 +113,8 @@ final class LeaderRouter {
                 if (term != null && (!needsLease || log.holdsLease())) {
                     return KelpPeerHeader.begin(call, headers, LeaderRouter.<Q, A>handler(term.grpc, name));
                 }
-                if (!answeredLocally && headers.containsKey(GrpcForwarder.FORWARDED)) {
-                    refuse(call);
+                if (!servedLocally && headers.containsKey(GrpcForwarder.FORWARDED)) {
+                    reject(call);
                     return new ServerCall.Listener<>() { };
                 }
                 return follower.getServerCallHandler().startCall(call, headers);
@@ -135,7 +135,7 @@ final class LeaderRouter {
      * Rejects a forwarded call. The forwarding master retries immediately, so if this master is about to become the
      * leader, the rejection is delayed until the term has started.
      */
-    private void refuse(ServerCall<?, ?> call) {
+    private void reject(ServerCall<?, ?> call) {
         Status notLeader = NotLeader.status();
         if (!lifecycle.isTermStarting()) {
             call.close(notLeader, new Metadata());

@@ -79,7 +79,7 @@ final class MasterEndpoints {
         LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, new MasterQuorumStatus(masters), shared.ticker());
         LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(
                 leaderTracker, new MasterLivenessProbe(shared.channels())::isAlive, shared.threads(), shared.ticker());
-        this.httpForwarder = new HttpForwarder(waitQueue, responseWaiter, new OwnLeadership(), address, shared.threads(),
+        this.httpForwarder = new HttpForwarder(waitQueue, responseWaiter, new LocalLeadership(), address, shared.threads(),
                 shared.outgoing());
         this.failedWriteForwarder = new FailedWriteForwarder(leaderTracker, shared.channels());
         this.leaderStreams = new LeaderWatchStreams(this::view, shared.ticker());
@@ -90,7 +90,7 @@ final class MasterEndpoints {
         RegistryLookup registry = new RegistryLookup(log);
         FollowerService service = new FollowerService(
                 new GrpcResponses(
-                        leadership, new VolumeLocator(registry::locate, askTheLeader -> VolumeLocator.Holders.NONE, () -> false),
+                        leadership, new VolumeLocator(registry::locate, volume -> VolumeLocator.Holders.NONE, () -> false),
                         shared.access().volumeWrites()),
                 new GrpcForwarder(waitQueue, responseWaiter, shared.channels(), address),
                 LeaderTerm.configuration(shared.config()),
@@ -121,7 +121,7 @@ final class MasterEndpoints {
         }
     }
 
-    private final class OwnLeadership implements PendingLeadership {
+    private final class LocalLeadership implements PendingLeadership {
         @Override
         public boolean isTermStarting() {
             return lifecycle.isTermStarting();
@@ -133,7 +133,7 @@ final class MasterEndpoints {
         }
 
         @Override
-        public boolean responds(Exchange exchange) throws Exception {
+        public boolean tryRespond(Exchange exchange) throws Exception {
             return router.respondsAsLeader(exchange);
         }
     }
@@ -205,7 +205,7 @@ final class MasterEndpoints {
     }
 
     /** Delegates administrative requests to the current term's components. */
-    private final class LeadersAdministration implements MastersService.Administration {
+    private final class LeaderAdministration implements MastersService.Administration {
         private ClusterController leading() throws IOException {
             LeaderTerm term = lifecycle.current();
             if (term == null) throw new IOException(NotLeader.status().getDescription());
@@ -216,7 +216,7 @@ final class MasterEndpoints {
         public int forget(ForgetServerRequest request) throws IOException, InterruptedException {
             ClusterController leader = leading();
             if (request.getIsFiler()) {
-                leader.filerNames.forget(request.getServer());
+                leader.filerStores.forget(request.getServer());
                 return 0;
             }
             NodeRemoval removal = leader.nodeRemoval;
@@ -233,7 +233,7 @@ final class MasterEndpoints {
     private ClusterHealth health() {
         Optional<LeaderTerm> term = Optional.ofNullable(lifecycle.current());
         return HealthResponse.of(leadership, term.map(leading -> leading.controller.topology),
-                term.map(leading -> leading.controller.filerNames.list()).orElse(List.of()),
+                term.map(leading -> leading.controller.filerStores.list()).orElse(List.of()),
                 term.map(leading -> leading.controller.repairControl.status()).orElse(List.of()), log.read(MasterState::repairs),
                 masters.waitReason());
     }
@@ -247,7 +247,7 @@ final class MasterEndpoints {
         services.add(router::grpc);
         services.add(new MastersService(
                 masters::handleIntroduction, masters::admit, leaderStreams, this::failedWrite,
-                this::health, new LeadersAdministration(), masters::noteClusterInUse));
+                this::health, new LeaderAdministration(), masters::noteClusterInUse));
         return services;
     }
 

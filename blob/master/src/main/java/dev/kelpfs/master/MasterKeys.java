@@ -47,15 +47,15 @@ public final class MasterKeys {
                         maintenance.encoding()));
     }
 
-    private static GrowthSettings growth(Configuration configuration, GrowthSettings usual) throws ConfigurationException {
+    private static GrowthSettings growth(Configuration configuration, GrowthSettings defaults) throws ConfigurationException {
         return new GrowthSettings(
-                count(configuration, "master.volume_growth.copy_1", usual.copy1()),
-                count(configuration, "master.volume_growth.copy_2", usual.copy2()),
-                count(configuration, "master.volume_growth.copy_3", usual.copy3()),
-                count(configuration, "master.volume_growth.copy_other", usual.copyOther()),
-                configuration.number("master.volume_growth.threshold", usual.threshold()),
-                configuration.flag("master.volume_growth.disable", usual.disabled()),
-                configuration.flag("master.replication.treat_replication_as_minimums", usual.replicationIsMinimum()));
+                count(configuration, "master.volume_growth.copy_1", defaults.copy1()),
+                count(configuration, "master.volume_growth.copy_2", defaults.copy2()),
+                count(configuration, "master.volume_growth.copy_3", defaults.copy3()),
+                count(configuration, "master.volume_growth.copy_other", defaults.copyOther()),
+                configuration.number("master.volume_growth.threshold", defaults.threshold()),
+                configuration.flag("master.volume_growth.disable", defaults.disabled()),
+                configuration.flag("master.replication.treat_replication_as_minimums", defaults.replicationIsMinimum()));
     }
 
     private static int count(Configuration configuration, String key, int defaultValue) throws ConfigurationException {

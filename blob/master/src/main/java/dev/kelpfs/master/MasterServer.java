@@ -50,8 +50,8 @@ public final class MasterServer {
         List<ServerAddress> peers = peers(address, config.peers());
         QuorumSetting setting = new QuorumSetting(
                 directory, address, peers, config.peers().bootstrap(), config.peers().election(), environment.disk(), environment.ticker(),
-                environment.random(), server.ownChannels(), server.threads());
-        boolean alone = setting.standsAlone();
+                environment.random(), server.dedicatedChannels(), server.threads());
+        boolean alone = setting.isStandalone();
         MasterQuorum masters = server.addPart(MasterQuorum.open(setting));
         UploadForwarder uploads =
                 server.addPart(new UploadForwarder(server.threads(), environment.random(), environment.tls().outgoing()));
@@ -90,9 +90,9 @@ public final class MasterServer {
     private static List<ServerAddress> peers(ServerAddress self, PeerSettings settings) throws IOException {
         List<ServerAddress> peers;
         try {
-            peers = PeerList.of(self, settings.named(), MasterServer::resolve);
-        } catch (IllegalArgumentException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+            peers = PeerList.of(self, settings.addresses(), MasterServer::resolve);
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
         if (peers.size() % 2 == 0) {
             LOG.warn("{} masters tolerate the loss of {}, no more than {} would;" + " use an odd number, usually three or five",
@@ -105,7 +105,7 @@ public final class MasterServer {
     private static Set<String> resolve(String host) {
         try {
             return Arrays.stream(InetAddress.getAllByName(host)).map(InetAddress::getHostAddress).collect(Collectors.toSet());
-        } catch (UnknownHostException notYet) {
+        } catch (UnknownHostException unresolved) {
             return Set.of();
         }
     }

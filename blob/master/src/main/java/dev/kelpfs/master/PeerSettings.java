@@ -13,23 +13,23 @@ import java.util.List;
  * @param bootstrap whether a majority of the listed masters may create a new cluster; ignored if the master already has
  *     one
  */
-public record PeerSettings(List<ServerAddress> named, ElectionTimeout election, boolean bootstrap) {
-    private static final Duration LONG_ELECTION = Duration.ofSeconds(2);
+public record PeerSettings(List<ServerAddress> addresses, ElectionTimeout election, boolean bootstrap) {
+    private static final Duration WARNING_THRESHOLD = Duration.ofSeconds(2);
 
     /** The settings of a standalone master. */
     public static final PeerSettings NONE = new PeerSettings(List.of(), ElectionTimeout.DEFAULT, false);
 
     public PeerSettings {
-        named = List.copyOf(named);
+        addresses = List.copyOf(addresses);
     }
 
-    public static PeerSettings of(List<ServerAddress> named) {
-        return new PeerSettings(named, ElectionTimeout.DEFAULT, false);
+    public static PeerSettings of(List<ServerAddress> addresses) {
+        return new PeerSettings(addresses, ElectionTimeout.DEFAULT, false);
     }
 
     /** Returns a warning about the impact of a long election timeout, or the empty string if it is short. */
     String electionTimeoutWarning() {
-        if (election.shortest().compareTo(LONG_ELECTION) <= 0) return "";
-        return "-electionTimeout=" + election.shortest().toSeconds() + "s: if the leader's host goes down or hangs, writes stop for " + election.shortest().toSeconds() + " to " + (election.longest().toSeconds() + 1) + " s";
+        if (election.min().compareTo(WARNING_THRESHOLD) <= 0) return "";
+        return "-electionTimeout=" + election.min().toSeconds() + "s: if the leader's host goes down or hangs, writes stop for " + election.min().toSeconds() + " to " + (election.max().toSeconds() + 1) + " s";
     }
 }

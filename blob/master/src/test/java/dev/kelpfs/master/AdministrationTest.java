@@ -55,12 +55,12 @@ class AdministrationTest {
     }
 
     @Test
-    void aCollectionIsDeletedOnAllItsServersAndForgotten() throws Exception {
+    void deletesCollectionOnAllServers() throws Exception {
         FakeVolumeServer a = harness.connected("a", "r1", 100);
         FakeVolumeServer b = harness.connected("b", "r1", 100);
         assign("pictures", "001");
         assign("", "001");
-        harness.awaitCopies(14);
+        harness.awaitReplicas(14);
         assertThat(collections()).containsExactly("", "pictures");
         harness.grpc().collectionDelete(CollectionDeleteRequest.newBuilder().setName("pictures").build());
         assertThat(collections()).containsExactly("");
@@ -70,7 +70,7 @@ class AdministrationTest {
     }
 
     @Test
-    void volumesThatAreBeingCreatedAreDeletedToo() throws Exception {
+    void deletesVolumesStillBeingCreated() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         server.creationPermits.drainPermits();
         server.creationPermits.release();
@@ -87,28 +87,28 @@ class AdministrationTest {
     }
 
     @Test
-    void deletionContinuesOnOtherServersAndReportsTheOneThatRefuses() throws Exception {
+    void deletionContinuesPastFailingServerAndReportsIt() throws Exception {
         FakeVolumeServer good = harness.connected("good", "r1", 100);
         FakeVolumeServer bad = harness.connected("bad", "r1", 100);
         assign("pictures", "001");
-        harness.awaitCopies(2);
-        bad.refusesDeletions = true;
+        harness.awaitReplicas(2);
+        bad.rejectsDeletions = true;
         assertFails(Status.Code.UNKNOWN, "bad deletes nothing", this::deleteCollection);
         assertThat(good.volumes).isEmpty();
         assertThat(collections()).containsExactly("pictures");
-        bad.refusesDeletions = false;
+        bad.rejectsDeletions = false;
         deleteCollection();
         assertThat(collections()).isEmpty();
     }
 
     @Test
-    void deletionFailsWhileAServerWithVolumesIsDisconnected() throws Exception {
-        FakeVolumeServer away = harness.connected("away", "r1", 100);
+    void deletionFailsWhileServerIsDisconnected() throws Exception {
+        FakeVolumeServer offline = harness.connected("away", "r1", 100);
         assign("pictures", "000");
-        harness.awaitCopies(1);
+        harness.awaitReplicas(1);
         Await.until("the volume is in the registry", TIMEOUT,
                 () -> harness.get("/dir/status").body().contains("\"writables\":[1]"));
-        away.disconnect();
+        offline.disconnect();
         Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
         assertThat(collections()).containsExactly("pictures");
         HttpResponse<String> info = harness.get("/collection/info?collection=pictures");
@@ -116,14 +116,14 @@ class AdministrationTest {
         assertThat(info.body()).isEqualTo("{\"error\":\"collection pictures is on away, none of which is connected; start one of them\"}");
         assertFails(Status.Code.UNKNOWN,
                 "away is disconnected or missing a disk that holds volumes of this collection (see" + " cluster.check)", this::deleteCollection);
-        away.join(harness.address());
+        offline.join(harness.address());
         deleteCollection();
-        assertThat(away.volumes).isEmpty();
+        assertThat(offline.volumes).isEmpty();
         assertThat(collections()).isEmpty();
     }
 
     @Test
-    void volumesWithGarbageAreVacuumedOnEveryServerThatHasSomeAndOnlyThese() throws Exception {
+    void vacuumsOnlyReplicasAboveThreshold() throws Exception {
         FakeVolumeServer a = harness.server("a", "dc1", "r1", 20);
         FakeVolumeServer b = harness.server("b", "dc1", "r1", 20);
         a.addVolume(volume(1, 1).setSize(1000).setDeletedByteCount(500).setDeleteCount(5));
@@ -146,12 +146,12 @@ class AdministrationTest {
     }
 
     @Test
-    void aFailedVacuumKeepsAllCopiesAndReportsTheReason() throws Exception {
+    void failedVacuumKeepsReplicasAndReportsCause() throws Exception {
         FakeVolumeServer good = harness.server("good", "dc1", "r1", 20);
         FakeVolumeServer full = harness.server("full", "dc1", "r1", 20);
         good.addVolume(volume(1, 1).setSize(1000).setDeletedByteCount(500).setDeleteCount(5));
         full.addVolume(volume(1, 1).setSize(1000).setDeletedByteCount(500).setDeleteCount(5));
-        full.refusesVacuum = true;
+        full.rejectsVacuum = true;
         connect(good);
         connect(full);
         assertFails(Status.Code.UNKNOWN, "no space left on full", () -> vacuum(0.3f, 0));
@@ -161,17 +161,17 @@ class AdministrationTest {
     }
 
     @Test
-    void aServerVacuumsOneVolumeAtATime() throws Exception {
+    void vacuumsOneVolumeAtATimePerServer() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 100);
         for (int id = 1; id <= 40; id++) server.addVolume(volume(id, 0).setSize(1000).setDeletedByteCount(500).setDeleteCount(5));
         connect(server);
         vacuum(0.3f, 0);
         assertThat(server.calls).hasSize(80);
-        assertThat(server.mostCompacting.get()).isEqualTo(1);
+        assertThat(server.maxConcurrentCompactions.get()).isEqualTo(1);
     }
 
     @Test
-    void aReadOnlyReplicaReceivesNoWrites() throws Exception {
+    void readOnlyReplicaReceivesNoWrites() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 1);
         server.addVolume(volume(1, 0).setSize(1000));
         connect(server);
@@ -185,7 +185,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aLockHasOneHolderWhoSaysWhatItIsDoing() {
+    void adminLockIsExclusiveAndShowsHolder() {
         LeaseAdminTokenResponse lease = harness.grpc().leaseAdminToken(LeaseAdminTokenRequest.newBuilder()
                 .setLockName("shell").setClientName("me").setMessage("balancing").build());
         assertFails(Status.Code.UNKNOWN, "already locked by me: balancing", () -> harness.grpc().leaseAdminToken(
@@ -201,7 +201,7 @@ class AdministrationTest {
     }
 
     @Test
-    void onlyServersOfTheClusterArePingedForOthers() throws Exception {
+    void pingsOnlyClusterMembers() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 1);
         var own = harness.grpc().ping(PingRequest.getDefaultInstance());
         assertThat(own.getStartTimeNs()).isPositive().isLessThanOrEqualTo(own.getStopTimeNs());
@@ -242,7 +242,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aListingInPiecesShowsTheTreeFirstAndThenTheVolumesOfEachDisk() throws Exception {
+    void streamsTopologyThenVolumesPerDisk() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 100);
         for (int id = 1; id <= 3; id++) server.addVolume(volume(id, 0).setSize(1000));
         connect(server);
@@ -259,7 +259,7 @@ class AdministrationTest {
     }
 
     @Test
-    void vacuumCanBeSwitchedOffAndOn() {
+    void disablesAndEnablesVacuum() {
         assertThat(harness.grpc().disableVacuum(DisableVacuumRequest.getDefaultInstance()).isInitialized()).isTrue();
         assertThat(harness.grpc().enableVacuum(EnableVacuumRequest.newBuilder().setByPlugin(true).build()).isInitialized()).isTrue();
     }

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 class AutoVacuumTest {
     private static final long SIZE_LIMIT = 1L << 30;
     private static final double THRESHOLD = 0.3;
-    private static final Duration PAUSE = Duration.ofMinutes(15);
+    private static final Duration INTERVAL = Duration.ofMinutes(15);
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime rpc = RpcRuntime.start(1, threads);
     private final RpcChannels channels = new RpcChannels(rpc);
-    private final Pauses pauses = new Pauses();
-    private final LiveTopology topology = new LiveTopology(new TopologySettings(SIZE_LIMIT, 0.9, false), pauses, new Unheard());
+    private final ManualTicker ticker = new ManualTicker();
+    private final LiveTopology topology = new LiveTopology(new TopologySettings(SIZE_LIMIT, 0.9, false), ticker, new NoOpListener());
     private final VacuumSwitch mayRun = new VacuumSwitch(() -> false);
     private volatile boolean leads = true;
     private FakeVolumeServer server;
@@ -45,12 +45,12 @@ class AutoVacuumTest {
     @BeforeEach
     void start() throws Exception {
         server = new FakeVolumeServer(rpc, "a", "dc1", "r1", 10);
-        hasGarbage(1, 300);
-        hasGarbage(2, 299);
+        reportGarbage(1, 300);
+        reportGarbage(2, 299);
         Vacuumer vacuumer = new Vacuumer(topology, new VolumeServerCalls(channels), threads, () -> leads, 1, SIZE_LIMIT, 0);
-        vacuum = new AutoVacuum(vacuumer, mayRun, () -> leads, THRESHOLD, pauses, () -> PAUSE);
+        vacuum = new AutoVacuum(vacuumer, mayRun, () -> leads, THRESHOLD, ticker, () -> INTERVAL);
         vacuum.start();
-        pauses.awaitNext();
+        ticker.awaitNext();
     }
 
     @AfterEach
@@ -63,48 +63,48 @@ class AutoVacuumTest {
     }
 
     /** Reports a 1000-byte volume with the given number of deleted bytes. */
-    private void hasGarbage(int volume, int bytes) {
+    private void reportGarbage(int volume, int bytes) {
         server.addVolume(VolumeInformationMessage.newBuilder()
                 .setId(volume).setVersion(3).setSize(1000).setDeletedByteCount(bytes).setDeleteCount(1));
         topology.processHeartbeat(new HeartbeatSession(reason -> { }), server.full().build());
     }
 
     @Test
-    void vacuumsVolumesAboveTheGarbageThresholdAfterEachPause() throws Exception {
+    void vacuumsVolumesAboveThresholdEachInterval() throws Exception {
         assertThat(server.calls).as("before the first interval has elapsed").isEmpty();
-        pauses.endPause();
+        ticker.runOnce();
         assertThat(server.calls).containsExactly("compact 1", "commit 1");
-        pauses.endPause();
+        ticker.runOnce();
         assertThat(server.calls).as("nothing new").hasSize(2);
-        hasGarbage(2, 500);
-        pauses.endPause();
+        reportGarbage(2, 500);
+        ticker.runOnce();
         assertThat(server.calls).containsExactly("compact 1", "commit 1", "compact 2", "commit 2");
     }
 
     @Test
-    void onlyTheLeaderVacuums() throws Exception {
+    void onlyLeaderVacuums() throws Exception {
         leads = false;
-        pauses.endPause();
+        ticker.runOnce();
         assertThat(server.calls).isEmpty();
         leads = true;
-        pauses.endPause();
+        ticker.runOnce();
         assertThat(server.calls).containsExactly("compact 1", "commit 1");
     }
 
     @Test
     void doesNothingWhileDisabled() throws Exception {
         mayRun.set(false, false);
-        pauses.endPause();
+        ticker.runOnce();
         assertThat(server.calls).isEmpty();
         mayRun.set(true, false);
-        pauses.endPause();
+        ticker.runOnce();
         assertThat(server.calls).containsExactly("compact 1", "commit 1");
     }
 
     /** A fake ticker that advances only when the test ends a sleep. */
-    private static final class Pauses implements Ticker {
-        private final BlockingQueue<Duration> begun = new LinkedBlockingQueue<>();
-        private final Semaphore over = new Semaphore(0);
+    private static final class ManualTicker implements Ticker {
+        private final BlockingQueue<Duration> sleeps = new LinkedBlockingQueue<>();
+        private final Semaphore wakeUps = new Semaphore(0);
         private volatile long nanos;
 
         @Override
@@ -114,23 +114,23 @@ class AutoVacuumTest {
 
         @Override
         public void sleep(Duration time) throws InterruptedException {
-            begun.add(time);
-            over.acquire();
+            sleeps.add(time);
+            wakeUps.acquire();
         }
 
         void awaitNext() throws InterruptedException {
-            assertThat(begun.poll(60, TimeUnit.SECONDS)).isEqualTo(PAUSE);
+            assertThat(sleeps.poll(60, TimeUnit.SECONDS)).isEqualTo(INTERVAL);
         }
 
         /** Ends the current sleep and waits for the next one, so that the run in between has finished. */
-        void endPause() throws InterruptedException {
-            nanos += PAUSE.toNanos();
-            over.release();
+        void runOnce() throws InterruptedException {
+            nanos += INTERVAL.toNanos();
+            wakeUps.release();
             awaitNext();
         }
     }
 
-    private static final class Unheard implements LiveTopology.Listener {
+    private static final class NoOpListener implements LiveTopology.Listener {
         @Override
         public void locationsChanged(LocationChange change) {}
 

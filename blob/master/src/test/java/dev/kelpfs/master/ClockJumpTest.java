@@ -42,8 +42,8 @@ class ClockJumpTest {
             assign(masters, leader, "");
             for (Duration jump : JUMPS) {
                 LeaseAdminTokenResponse lease = lease(masters, leader, "holder", LeaseAdminTokenResponse.getDefaultInstance());
-                masters.setClockWrong(leader, jump);
-                masters.setClockWrong((leader + 1) % 3, jump.negated());
+                masters.setClockSkew(leader, jump);
+                masters.setClockSkew((leader + 1) % 3, jump.negated());
                 // The lock neither expires nor gets stuck; the holder keeps it.
                 assertThatThrownBy(() -> lease(masters, masters.leader(), "other", LeaseAdminTokenResponse.getDefaultInstance()))
                         .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("holder");
@@ -67,9 +67,9 @@ class ClockJumpTest {
 
     private void assign(ThreeMasters masters, int index, String collection) throws Exception {
         FileId id = FileId.parse(Await.value("master " + index + " assigns", ThreeMasters.LIMIT, () -> {
-            var answer = masters.grpc(index).assign(AssignRequest.newBuilder()
+            var response = masters.grpc(index).assign(AssignRequest.newBuilder()
                     .setCount(1).setCollection(collection).setWritableVolumeCount(1).build());
-            return answer.getError().isEmpty() ? Optional.of(answer.getFid()) : Optional.<String>empty();
+            return response.getError().isEmpty() ? Optional.of(response.getFid()) : Optional.<String>empty();
         }));
         assertThat(keys.add(id.key().bits())).as("the key of %s is new", id).isTrue();
         boolean fresh = volumes.add(id.volume().bits());

@@ -34,54 +34,54 @@ class ConversionCrashTest {
     private static final int MAX_STEPS = 60;
 
     @Test
-    void afterAnyCrashTheMasterIsEitherSingleOrMigrated(TestDirectory directory) throws Exception {
+    void migrationIsAtomicUnderCrashes(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory, ElectionTimeout.DEFAULT)) {
             masters.start(0, 0, new int[0]);
             String cluster = masters.clusterId(0);
             long highest = key(masters);
             masters.stop(0);
 
-            int singles = 0;
-            int firsts = 0;
+            int standaloneCount = 0;
+            int migratedCount = 0;
             boolean died = true;
             for (int step = 1; died; step++) {
                 assertThat(step).as("migration steps").isLessThan(MAX_STEPS);
                 copy(masters.directoryOf(0, 0), masters.directoryOf(0, step));
-                died = diesBefore(step, masters);
+                died = crashesBefore(step, masters);
                 Path state = masters.stateOf(0, step);
-                boolean several = StoredIdentity.isClusterMember(RealDisk.create(), state);
-                if (several) firsts++;
-                else singles++;
+                boolean migrated = StoredIdentity.isClusterMember(RealDisk.create(), state);
+                if (migrated) migratedCount++;
+                else standaloneCount++;
                 // With the peer addresses it resumes the migration; without them it stays as it is.
-                boolean named = step % 2 == 0;
-                masters.start(0, step, named ? new int[] {0, 1, 2} : new int[0]);
+                boolean withPeers = step % 2 == 0;
+                masters.start(0, step, withPeers ? new int[] {0, 1, 2} : new int[0]);
                 assertThat(masters.leader()).as("step %s", step).isZero();
                 assertThat(masters.clusterId(0)).as("step %s", step).isEqualTo(cluster);
                 assertThat(key(masters)).as("step %s", step).isGreaterThan(highest);
                 assertThat(Files.exists(state.resolve("log"))).as("standalone log after step %s", step)
-                        .isEqualTo(!several && !named);
-                assertThat(StoredIdentity.isClusterMember(RealDisk.create(), state)).as("step %s", step).isEqualTo(several || named);
+                        .isEqualTo(!migrated && !withPeers);
+                assertThat(StoredIdentity.isClusterMember(RealDisk.create(), state)).as("step %s", step).isEqualTo(migrated || withPeers);
                 masters.stop(0);
             }
-            System.out.println("ConversionCrashTest: crashes left " + singles + " standalone and " + firsts + " migrated masters");
-            assertThat(singles).isGreaterThan(3);
-            assertThat(firsts).as("the last run completed").isGreaterThan(1);
+            System.out.println("ConversionCrashTest: crashes left " + standaloneCount + " standalone and " + migratedCount + " migrated masters");
+            assertThat(standaloneCount).isGreaterThan(3);
+            assertThat(migratedCount).as("the last run completed").isGreaterThan(1);
         }
     }
 
     @Test
-    void aMasterWithAnUnknownMigrationStateCommitsNothing(TestDirectory directory) throws Exception {
-        AtomicInteger renamesToCome = new AtomicInteger(Integer.MAX_VALUE);
-        MortalDisk disk = new MortalDisk(RealDisk.create(), Integer.MAX_VALUE) {
+    void commitsNothingWhenMigrationOutcomeIsUnknown(TestDirectory directory) throws Exception {
+        AtomicInteger renamesLeft = new AtomicInteger(Integer.MAX_VALUE);
+        CrashingDisk disk = new CrashingDisk(RealDisk.create(), Integer.MAX_VALUE) {
             @Override
             public void rename(Path from, Path to) throws IOException {
                 super.rename(from, to);
-                if (to.endsWith("identity")) renamesToCome.decrementAndGet();
+                if (to.endsWith("identity")) renamesLeft.decrementAndGet();
             }
 
             @Override
             public void syncDirectory(Path path) throws IOException {
-                if (renamesToCome.compareAndSet(0, Integer.MAX_VALUE)) throw new IOException("bad disk");
+                if (renamesLeft.compareAndSet(0, Integer.MAX_VALUE)) throw new IOException("bad disk");
                 super.syncDirectory(path);
             }
         };
@@ -92,7 +92,7 @@ class ConversionCrashTest {
             RaftAddServerRequest add = RaftAddServerRequest.newBuilder().setId(masters.address(1).http()).build();
             Path log = masters.stateOf(0, 0).resolve("log");
             // The first rename writes an identity without a cluster; the second is the last step of the migration.
-            renamesToCome.set(2);
+            renamesLeft.set(2);
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add)).hasMessageContaining("repair the disk and restart it");
             byte[] atFailure = Files.readAllBytes(log);
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add)).isInstanceOf(StatusRuntimeException.class);
@@ -112,15 +112,15 @@ class ConversionCrashTest {
      *
      * @return false if that operation was never reached
      */
-    private static boolean diesBefore(int step, ThreeMasters masters) {
-        MortalDisk disk = new MortalDisk(RealDisk.create(), step);
+    private static boolean crashesBefore(int step, ThreeMasters masters) {
+        CrashingDisk disk = new CrashingDisk(RealDisk.create(), step);
         try {
             masters.startOn(disk, 0, step, 0, 1, 2);
             masters.stop(0);
         } catch (IOException dead) {
-            assertThat(disk.isDead()).as("crashed as planned: %s", dead).isTrue();
+            assertThat(disk.hasCrashed()).as("crashed as planned: %s", dead).isTrue();
         }
-        return disk.isDead();
+        return disk.hasCrashed();
     }
 
     /** Assigns a new file id and returns its key. */

@@ -48,11 +48,11 @@ class ElectedTest {
     private static final long LIMIT_SECONDS = 60;
 
     @Test
-    void acceptsAnEarlyVolumeServerWhenTheTermStarts() throws Exception {
-        BlockingQueue<HeartbeatResponse> answers = new LinkedBlockingQueue<>();
+    void acceptsEarlyVolumeServerOnceTermStarts() throws Exception {
+        BlockingQueue<HeartbeatResponse> responses = new LinkedBlockingQueue<>();
         BlockingQueue<Status> ends = new LinkedBlockingQueue<>();
-        InetAddress here = InetAddress.getLoopbackAddress();
-        ServerAddress address = ServerAddress.parse(here.getHostAddress() + ":9333.19333");
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        ServerAddress address = ServerAddress.parse(loopback.getHostAddress() + ":9333.19333");
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime);
@@ -67,18 +67,18 @@ class ElectedTest {
             List<BindableService> services = new ArrayList<>();
             master.services().forEach(service -> services.add(() -> service));
             try (RpcServer server = RpcServer.start(
-                    runtime, RpcServerOptions.on(List.of(new InetSocketAddress(here, 0))), services, () -> "id")) {
+                    runtime, RpcServerOptions.on(List.of(new InetSocketAddress(loopback, 0))), services, () -> "id")) {
                 log.awaitProposal();
-                ServerAddress real = new ServerAddress(here.getHostAddress(), 1, server.port());
-                StreamObserver<Heartbeat> beats = SeaweedGrpc.newStub(channels.to(real)).sendHeartbeat(new Recorder<>(answers, ends));
-                beats.onNext(Heartbeat.newBuilder().setIp("a").setPort(8080).setGrpcPort(18080)
+                ServerAddress real = new ServerAddress(loopback.getHostAddress(), 1, server.port());
+                StreamObserver<Heartbeat> heartbeats = SeaweedGrpc.newStub(channels.to(real)).sendHeartbeat(new Recorder<>(responses, ends));
+                heartbeats.onNext(Heartbeat.newBuilder().setIp("a").setPort(8080).setGrpcPort(18080)
                         .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(7))
                         .setVolumeDigest(0).setHasNoVolumes(true).build());
                 log.commit();
-                assertThat(answers.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).as("a response on the same stream").isNotNull()
+                assertThat(responses.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).as("a response on the same stream").isNotNull()
                         .extracting(HeartbeatResponse::getVolumeSizeLimit).isNotEqualTo(0L);
                 assertThat(ends).isEmpty();
-                beats.onCompleted();
+                heartbeats.onCompleted();
             } finally {
                 master.stop();
             }
@@ -86,13 +86,13 @@ class ElectedTest {
     }
 
     /** A log that commits nothing until the test allows it. */
-    private record SlowLog(LocalLog whole, CompletableFuture<Void> proposed, CompletableFuture<Void> commits) implements StateLog {
-        SlowLog(LocalLog whole) {
-            this(whole, new CompletableFuture<>(), new CompletableFuture<>());
+    private record SlowLog(LocalLog delegate, CompletableFuture<Void> proposed, CompletableFuture<Void> commits) implements StateLog {
+        SlowLog(LocalLog delegate) {
+            this(delegate, new CompletableFuture<>(), new CompletableFuture<>());
         }
 
         void awaitProposal() throws InterruptedException {
-            Await.until("the elected master proposes a command", Await.LONGEST, proposed::isDone);
+            Await.until("the elected master proposes a command", Await.MAX_TIMEOUT, proposed::isDone);
         }
 
         void commit() {
@@ -102,32 +102,32 @@ class ElectedTest {
         @Override
         public CompletableFuture<ApplyResult> propose(MasterCommand command) {
             proposed.complete(null);
-            return commits.thenCompose(_ -> whole.propose(command));
+            return commits.thenCompose(_ -> delegate.propose(command));
         }
 
         @Override
         public <T> T read(Function<MasterState, T> reader) {
-            return whole.read(reader);
+            return delegate.read(reader);
         }
 
         @Override
         public Leadership leadership() {
-            return whole.leadership();
+            return delegate.leadership();
         }
 
         @Override
         public boolean holdsLease() {
-            return whole.holdsLease();
+            return delegate.holdsLease();
         }
 
         @Override
         public void onLeadership(Consumer<Leadership> listener) {
-            whole.onLeadership(listener);
+            delegate.onLeadership(listener);
         }
 
         @Override
         public void close() throws IOException {
-            whole.close();
+            delegate.close();
         }
     }
 }

@@ -27,7 +27,7 @@ class ErasureCodedVolumesTest {
      * The volume servers never connect to the second leader, so all of its responses come from the replicated registry.
      */
     @Test
-    void everyMasterLocatesShardsWithoutALeader(TestDirectory directory) throws Exception {
+    void everyMasterLocatesShardsWithoutLeader(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory);
                 FakeVolumeServer low = new FakeVolumeServer(masters.rpc, "low", "dc1", "r1", 20);
                 FakeVolumeServer high = new FakeVolumeServer(masters.rpc, "high", "dc1", "r2", 20)) {
@@ -38,8 +38,8 @@ class ErasureCodedVolumesTest {
             for (int i = 0; i < 3; i++) masters.start(i, 0);
             masters.connectToLeader(low);
             int first = masters.connectToLeader(high);
-            awaitAgreement("low", target -> masters.get(first, target));
-            awaitAgreement("high", target -> masters.get(first, target));
+            awaitCommitted("low", target -> masters.get(first, target));
+            awaitCommitted("high", target -> masters.get(first, target));
             for (int i = 0; i < 3; i++) awaitAll(masters, i, low, high);
 
             masters.stop(first);
@@ -63,7 +63,7 @@ class ErasureCodedVolumesTest {
             server.addVolume(volume(5, "a"));
             server.addShards(7, "old", 0b11);
             server.join(harness.address());
-            awaitAgreement("a", harness::get);
+            awaitCommitted("a", harness::get);
             harness.restart();
             assertThat(harness.get(LOOKUP).body()).contains(server.url());
         }
@@ -79,7 +79,7 @@ class ErasureCodedVolumesTest {
     }
 
     /** Waits until the volume is in the registry, which implies that the shards from the same heartbeat are too. */
-    private static void awaitAgreement(String collection, HttpGetter master) throws InterruptedException {
+    private static void awaitCommitted(String collection, HttpGetter master) throws InterruptedException {
         Await.until("the registry has the volume of collection " + collection + " and its shards", ThreeMasters.LIMIT,
                 () -> master.get("/dir/assign?collection=" + collection).statusCode() == 200);
     }
@@ -89,12 +89,12 @@ class ErasureCodedVolumesTest {
     }
 
     private static boolean findsAll(ThreeMasters masters, int master, FakeVolumeServer low, FakeVolumeServer high) throws Exception {
-        HttpResponse<String> answer = masters.get(master, LOOKUP);
-        return answer.statusCode() == 200 && answer.body().contains(low.url()) && answer.body().contains(high.url());
+        HttpResponse<String> response = masters.get(master, LOOKUP);
+        return response.statusCode() == 200 && response.body().contains(low.url()) && response.body().contains(high.url());
     }
 
     @Test
-    void removingAServerWithTheOnlyShardsNeedsForce() throws Exception {
+    void removingSoleShardHolderRequiresForce() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
             FakeVolumeServer other = harness.server("other", "dc1", "r1", 10);
             other.addShards(7, "old", 0b0110);
@@ -106,9 +106,9 @@ class ErasureCodedVolumesTest {
                 server.addShards(7, "old", 0b1011);
                 server.addShards(8, "older", 0b1);
                 server.join(harness.address());
-                awaitAgreement("gone", harness::get);
+                awaitCommitted("gone", harness::get);
             }
-            Await.until("the server is marked down", Await.LONGEST,
+            Await.until("the server is marked down", Await.MAX_TIMEOUT,
                     () -> harness.masters().health(HealthRequest.getDefaultInstance()).getDownInAll() == 1);
             assertThat(harness.get("/dir/lookup?volumeId=8").body())
                     .contains("volume id 8 is only on disconnected servers (gone)");
@@ -123,10 +123,10 @@ class ErasureCodedVolumesTest {
             other.addShards(7, "old", 0b1111);
             other.addShards(8, "older", 0b1);
             other.join(harness.address());
-            Await.until("the change is committed", Await.LONGEST, () -> {
+            Await.until("the change is committed", Await.MAX_TIMEOUT, () -> {
                 try {
                     return forget(harness, url, false) == 3;
-                } catch (StatusRuntimeException refused) {
+                } catch (StatusRuntimeException rejected) {
                     return false;
                 }
             });

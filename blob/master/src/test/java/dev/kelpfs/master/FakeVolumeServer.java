@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase implements AutoCloseable {
     static final long PING_TIME = 4711;
-    private static final long BEAT_MILLIS = 3_000;
+    private static final long HEARTBEAT_INTERVAL_MILLIS = 3_000;
 
     private final String id;
     private final String dataCenter;
@@ -68,19 +68,19 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     final Map<Integer, VolumeInformationMessage> volumes = new ConcurrentSkipListMap<>();
     final Map<Integer, VolumeEcShardInformationMessage> shards = new ConcurrentSkipListMap<>();
     private final List<Integer> unserved = new CopyOnWriteArrayList<>();
-    final BlockingQueue<HeartbeatResponse> answers = new LinkedBlockingQueue<>();
+    final BlockingQueue<HeartbeatResponse> responses = new LinkedBlockingQueue<>();
     final BlockingQueue<Status> ends = new LinkedBlockingQueue<>();
     final Queue<String> calls = new ConcurrentLinkedQueue<>();
     final AtomicInteger pings = new AtomicInteger();
-    final AtomicInteger mostCompacting = new AtomicInteger();
+    final AtomicInteger maxConcurrentCompactions = new AtomicInteger();
     /** Permits for creating volumes; requests block until one is available. */
     final Semaphore creationPermits = new Semaphore(Integer.MAX_VALUE);
     final AtomicInteger pendingCreations = new AtomicInteger();
     /** If true, sends only one heartbeat, like a process that then hangs. Set before connecting. */
     volatile boolean sendsOneHeartbeat;
-    volatile boolean refusesVolumes;
-    volatile boolean refusesDeletions;
-    volatile boolean refusesVacuum;
+    volatile boolean rejectsVolumes;
+    volatile boolean rejectsDeletions;
+    volatile boolean rejectsVacuum;
     /** If true, pings get no response, as with a hung process. */
     volatile boolean ignoresPings;
     private final AtomicInteger compacting = new AtomicInteger();
@@ -90,7 +90,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     private volatile String directory = "";
     private final AtomicInteger streams = new AtomicInteger();
     /** Increases after each connection attempt that times out, because a busy machine may need longer. */
-    private long answerSeconds = 2;
+    private long responseTimeoutSeconds = 2;
     private volatile @Nullable StreamObserver<Heartbeat> stream;
 
     FakeVolumeServer(RpcRuntime runtime, String id, String dataCenter, String rack, int slots) throws IOException {
@@ -137,8 +137,8 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         if (!unserved.isEmpty()) stub = stub.withInterceptors(KelpPeerHeader.announced());
         StreamObserver<Heartbeat> opened = stub.sendHeartbeat(new StreamObserver<>() {
             @Override
-            public void onNext(HeartbeatResponse answer) {
-                if (number == streams.get()) answers.add(answer);
+            public void onNext(HeartbeatResponse response) {
+                if (number == streams.get()) responses.add(response);
             }
 
             @Override
@@ -162,7 +162,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     private void beat(StreamObserver<Heartbeat> current) {
         try {
             while (stream == current) {
-                Thread.sleep(BEAT_MILLIS);
+                Thread.sleep(HEARTBEAT_INTERVAL_MILLIS);
                 synchronized (this) {
                     if (stream == current) current.onNext(Heartbeat.newBuilder().setIp("127.0.0.1").setPort(httpPort()).build());
                 }
@@ -174,7 +174,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
 
     /** Connects until the master accepts this server. Like a real server, it retries after a rejection. */
     void join(ServerAddress master) throws InterruptedException {
-        Await.until(id + " is accepted by " + master, Await.LONGEST, () -> tryConnect(master));
+        Await.until(id + " is accepted by " + master, Await.MAX_TIMEOUT, () -> tryConnect(master));
     }
 
     /**
@@ -183,16 +183,16 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
      * @return true if the master is the leader and accepted this server
      */
     boolean tryConnect(ServerAddress master) throws InterruptedException {
-        answers.clear();
+        responses.clear();
         connect(master);
-        HeartbeatResponse answer = answers.poll(answerSeconds, TimeUnit.SECONDS);
-        if (answer == null) answerSeconds = Math.min(2 * answerSeconds, 16);
-        return answer != null && answer.getVolumeSizeLimit() > 0;
+        HeartbeatResponse response = responses.poll(responseTimeoutSeconds, TimeUnit.SECONDS);
+        if (response == null) responseTimeoutSeconds = Math.min(2 * responseTimeoutSeconds, 16);
+        return response != null && response.getVolumeSizeLimit() > 0;
     }
 
     /** Waits for the master's next response. */
     HeartbeatResponse awaitResponse() throws InterruptedException {
-        return Await.value("a response for " + id, Await.LONGEST, () -> Optional.ofNullable(answers.poll(1, TimeUnit.SECONDS)));
+        return Await.value("a response for " + id, Await.MAX_TIMEOUT, () -> Optional.ofNullable(responses.poll(1, TimeUnit.SECONDS)));
     }
 
     synchronized void send(Heartbeat.Builder beat) {
@@ -222,7 +222,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     }
 
     /** Reports another server's data directory, as if that server had moved to a new address. */
-    void takeDirectoryOf(String otherId) {
+    void useDirectoryOf(String otherId) {
         directory = otherId;
     }
 
@@ -247,9 +247,9 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     }
 
     @Override
-    public void allocateVolume(AllocateVolumeRequest request, StreamObserver<AllocateVolumeResponse> answer) {
-        if (refusesVolumes) {
-            answer.onError(Status.UNKNOWN.withDescription("disk of " + id + " is full").asRuntimeException());
+    public void allocateVolume(AllocateVolumeRequest request, StreamObserver<AllocateVolumeResponse> response) {
+        if (rejectsVolumes) {
+            response.onError(Status.UNKNOWN.withDescription("disk of " + id + " is full").asRuntimeException());
             return;
         }
         pendingCreations.incrementAndGet();
@@ -258,75 +258,75 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
                 .setId(request.getVolumeId()).setCollection(request.getCollection()).setVersion(3)
                 .setReplicaPlacement(Integer.parseInt(request.getReplication())).setSize(8).build());
         pendingCreations.decrementAndGet();
-        answer.onNext(AllocateVolumeResponse.getDefaultInstance());
-        answer.onCompleted();
+        response.onNext(AllocateVolumeResponse.getDefaultInstance());
+        response.onCompleted();
     }
 
     @Override
-    public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> answer) {
+    public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> response) {
         volumes.remove(request.getVolumeId());
-        answer.onNext(VolumeDeleteResponse.getDefaultInstance());
-        answer.onCompleted();
+        response.onNext(VolumeDeleteResponse.getDefaultInstance());
+        response.onCompleted();
     }
 
     @Override
-    public void deleteCollection(DeleteCollectionRequest request, StreamObserver<DeleteCollectionResponse> answer) {
-        if (refusesDeletions) {
-            answer.onError(Status.UNKNOWN.withDescription(id + " deletes nothing").asRuntimeException());
+    public void deleteCollection(DeleteCollectionRequest request, StreamObserver<DeleteCollectionResponse> response) {
+        if (rejectsDeletions) {
+            response.onError(Status.UNKNOWN.withDescription(id + " deletes nothing").asRuntimeException());
             return;
         }
         volumes.values().removeIf(volume -> volume.getCollection().equals(request.getCollection()));
-        answer.onNext(DeleteCollectionResponse.getDefaultInstance());
-        answer.onCompleted();
+        response.onNext(DeleteCollectionResponse.getDefaultInstance());
+        response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCheck(VacuumVolumeCheckRequest request, StreamObserver<VacuumVolumeCheckResponse> answer) {
+    public void vacuumVolumeCheck(VacuumVolumeCheckRequest request, StreamObserver<VacuumVolumeCheckResponse> response) {
         VolumeInformationMessage volume = volumes.get(request.getVolumeId());
-        answer.onNext(VacuumVolumeCheckResponse.newBuilder()
+        response.onNext(VacuumVolumeCheckResponse.newBuilder()
                 .setGarbageRatio((double) volume.getDeletedByteCount() / volume.getSize()).build());
-        answer.onCompleted();
+        response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCompact(VacuumVolumeCompactRequest request, StreamObserver<VacuumVolumeCompactResponse> answer) {
+    public void vacuumVolumeCompact(VacuumVolumeCompactRequest request, StreamObserver<VacuumVolumeCompactResponse> response) {
         calls.add("compact " + request.getVolumeId());
-        if (refusesVacuum) {
-            answer.onError(Status.UNKNOWN.withDescription("no space left on " + id).asRuntimeException());
+        if (rejectsVacuum) {
+            response.onError(Status.UNKNOWN.withDescription("no space left on " + id).asRuntimeException());
             return;
         }
         compacting.accumulateAndGet(1, (now, one) -> {
-            mostCompacting.accumulateAndGet(now + one, Math::max);
+            maxConcurrentCompactions.accumulateAndGet(now + one, Math::max);
             return now + one;
         });
-        answer.onNext(VacuumVolumeCompactResponse.newBuilder().setProcessedBytes(1).build());
+        response.onNext(VacuumVolumeCompactResponse.newBuilder().setProcessedBytes(1).build());
         compacting.decrementAndGet();
-        answer.onCompleted();
+        response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCommit(VacuumVolumeCommitRequest request, StreamObserver<VacuumVolumeCommitResponse> answer) {
+    public void vacuumVolumeCommit(VacuumVolumeCommitRequest request, StreamObserver<VacuumVolumeCommitResponse> response) {
         calls.add("commit " + request.getVolumeId());
         VolumeInformationMessage volume = volumes.computeIfPresent(request.getVolumeId(), (unused, old) -> old.toBuilder()
                 .setSize(old.getSize() - old.getDeletedByteCount()).setDeletedByteCount(0).setDeleteCount(0)
                 .setCompactRevision(old.getCompactRevision() + 1).build());
-        answer.onNext(VacuumVolumeCommitResponse.newBuilder().setVolumeSize(volume.getSize()).build());
-        answer.onCompleted();
+        response.onNext(VacuumVolumeCommitResponse.newBuilder().setVolumeSize(volume.getSize()).build());
+        response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCleanup(VacuumVolumeCleanupRequest request, StreamObserver<VacuumVolumeCleanupResponse> answer) {
+    public void vacuumVolumeCleanup(VacuumVolumeCleanupRequest request, StreamObserver<VacuumVolumeCleanupResponse> response) {
         calls.add("cleanup " + request.getVolumeId());
-        answer.onNext(VacuumVolumeCleanupResponse.getDefaultInstance());
-        answer.onCompleted();
+        response.onNext(VacuumVolumeCleanupResponse.getDefaultInstance());
+        response.onCompleted();
     }
 
     @Override
-    public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
+    public void ping(PingRequest request, StreamObserver<PingResponse> response) {
         pings.incrementAndGet();
         if (ignoresPings) return;
-        answer.onNext(PingResponse.newBuilder().setStartTimeNs(PING_TIME).setStopTimeNs(PING_TIME).build());
-        answer.onCompleted();
+        response.onNext(PingResponse.newBuilder().setStartTimeNs(PING_TIME).setStopTimeNs(PING_TIME).build());
+        response.onCompleted();
     }
 
     @Override

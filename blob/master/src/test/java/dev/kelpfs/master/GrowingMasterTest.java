@@ -31,7 +31,7 @@ class GrowingMasterTest {
     @Test
     void growsAndShrinksWhileRunning(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
-            startAlone(masters);
+            startStandalone(masters);
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 1))).isInstanceOf(StatusRuntimeException.class)
                     .hasMessageContaining("no master responded at").hasMessageContaining("-peers=" + masters.address(0).http());
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 0))).hasMessageContaining("is this master's own address");
@@ -46,21 +46,21 @@ class GrowingMasterTest {
                     .contains("cluster.raft.add -id=" + masters.address(1).http()));
             masters.grpc(0).raftAddServer(add(masters, 1));
             assertThat(members(masters, 0)).isEqualTo(2);
-            assigns(masters, 0);
+            assertAssigns(masters, 0);
             masters.start(2, 0, 0, 2);
             masters.grpc(0).raftAddServer(add(masters, 2));
             assertThat(members(masters, 0)).isEqualTo(3);
 
-            goesOnWithoutTheFirst(masters);
+            assertSurvivesLossOfFirst(masters);
             shrinksToOne(masters, 1);
         }
     }
 
     /** Mirrors scaling a Kubernetes StatefulSet from one replica to three. */
     @Test
-    void twoThatAreToldOfAllThreeJoinByThemselves(TestDirectory directory) throws Exception {
+    void newMastersWithFullPeerListJoinAutomatically(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
-            startAlone(masters);
+            startStandalone(masters);
             masters.start(1, 0);
             Await.until("the second master reports the third as missing", ThreeMasters.LIMIT, () ->
                     masters.get(1, "/cluster/status").body().contains("missing [" + masters.address(2).http() + "]"));
@@ -68,15 +68,15 @@ class GrowingMasterTest {
             masters.start(2, 0);
             Await.until("all three are members", ThreeMasters.LIMIT, () -> members(masters, 0) == 3);
             assertThat(masters.leader()).as("the original leader").isZero();
-            assigns(masters, 0);
-            goesOnWithoutTheFirst(masters);
+            assertAssigns(masters, 0);
+            assertSurvivesLossOfFirst(masters);
         }
     }
 
     @Test
-    void growsByARestartWithPeers(TestDirectory directory) throws Exception {
+    void growsOnRestartWithPeers(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
-            startAlone(masters);
+            startStandalone(masters);
             masters.stop(0);
             Path state = masters.stateOf(0, 0);
             byte[] log = Files.readAllBytes(state.resolve("log"));
@@ -87,7 +87,7 @@ class GrowingMasterTest {
             Await.until("all three are members", ThreeMasters.LIMIT, () -> members(masters, 0) == 3);
             int leader = masters.leader();
             masters.connectToLeader(server);
-            assigns(masters, leader);
+            assertAssigns(masters, leader);
 
             // A crash just before the last step leaves the old log behind, which must be ignored.
             masters.stop(0);
@@ -95,28 +95,28 @@ class GrowingMasterTest {
             masters.start(0, 0);
             Await.until("the first master is ready again", ThreeMasters.LIMIT, () -> masters.get(0, "/readyz").statusCode() == 200);
             assertThat(state.resolve("log")).doesNotExist();
-            goesOnWithoutTheFirst(masters);
+            assertSurvivesLossOfFirst(masters);
             masters.start(0, 0);
             shrinksToOne(masters, 0);
         }
     }
 
-    private void startAlone(ThreeMasters masters) throws Exception {
+    private void startStandalone(ThreeMasters masters) throws Exception {
         masters.start(0, 0, new int[0]);
         server = new FakeVolumeServer(masters.rpc, "v1", "dc1", "r1", 20);
         server.join(masters.address(0));
-        assigns(masters, 0);
+        assertAssigns(masters, 0);
         cluster = masters.clusterId(0);
         assertThat(cluster).isNotEmpty();
     }
 
-    private void goesOnWithoutTheFirst(ThreeMasters masters) throws Exception {
+    private void assertSurvivesLossOfFirst(ThreeMasters masters) throws Exception {
         masters.stop(0);
         int leader = masters.leader();
         String volume = ids.iterator().next().split(",")[0];
         assertThat(masters.get(leader, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
         masters.connectToLeader(server);
-        assigns(masters, leader);
+        assertAssigns(masters, leader);
         assertThat(masters.clusterId(leader)).isEqualTo(cluster);
     }
 
@@ -140,7 +140,7 @@ class GrowingMasterTest {
         masters.start(last, 0, new int[0]);
         assertThat(masters.leader()).isEqualTo(last);
         server.join(masters.address(last));
-        assigns(masters, last);
+        assertAssigns(masters, last);
         assertThat(masters.clusterId(last)).isEqualTo(cluster);
         assertThatThrownBy(() -> masters.grpc(last).raftRemoveServer(
                 RaftRemoveServerRequest.newBuilder().setId(masters.address(last).http()).build()))
@@ -148,7 +148,7 @@ class GrowingMasterTest {
         server.close();
     }
 
-    private void assigns(ThreeMasters masters, int index) throws Exception {
+    private void assertAssigns(ThreeMasters masters, int index) throws Exception {
         FileId id = Await.value("master " + index + " assigns", ThreeMasters.LIMIT, () -> {
             try {
                 return Optional.of(FileId.parse(masters.grpc(index).assign(AssignRequest.newBuilder().setCount(1).build()).getFid()));
@@ -165,8 +165,8 @@ class GrowingMasterTest {
         return RaftAddServerRequest.newBuilder().setId(masters.address(index).http()).build();
     }
 
-    private static boolean isMember(ThreeMasters masters, int asked, String master) {
-        return masters.grpc(asked).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersList()
+    private static boolean isMember(ThreeMasters masters, int index, String master) {
+        return masters.grpc(index).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersList()
                 .stream().anyMatch(member -> member.getId().startsWith(master));
     }
 

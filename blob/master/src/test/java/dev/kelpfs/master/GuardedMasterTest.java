@@ -26,15 +26,15 @@ class GuardedMasterTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
-    void guardedPathsAreForTheWhiteListAndTheOthersForAll() throws Exception {
+    void whiteListAppliesOnlyToGuardedPaths() throws Exception {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {
             harness.connected("a", "r1", 10);
-            harness.master.guardBy(security("", 10, "", 60, "10.0.0.0/8"));
+            harness.master.updateSecurity(security("", 10, "", 60, "10.0.0.0/8"));
             for (String path : List.of("/dir/assign", "/dir/lookup?volumeId=1", "/dir/status", "/vol/grow?count=1", "/vol/status",
                     "/vol/vacuum", "/col/delete?collection=x", "/collection/info?collection=x", "/submit")) {
-                HttpResponse<String> refused = harness.get(path);
-                assertThat(refused.statusCode()).as(path).isEqualTo(401);
-                assertThat(refused.body()).as(path).isEmpty();
+                HttpResponse<String> denied = harness.get(path);
+                assertThat(denied.statusCode()).as(path).isEqualTo(401);
+                assertThat(denied.body()).as(path).isEmpty();
                 assertThat(harness.postForm(path, "count=1").statusCode()).as(path).isEqualTo(401);
             }
             for (String path : List.of("/", "/ui/index.html", "/healthz", "/readyz", "/cluster/status", "/cluster/healthz")) {
@@ -55,14 +55,14 @@ class GuardedMasterTest {
      * image URL.
      */
     @Test
-    void pagesOfOtherSitesChangeNothing() throws Exception {
+    void deniesCrossSiteChanges() throws Exception {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {
             harness.connected("a", "r1", 10);
             for (String path : List.of("/dir/assign", "/vol/grow?count=1", "/vol/vacuum", "/col/delete?collection=x", "/submit")) {
                 for (String[] foreign : new String[][] {
                         {"Sec-Fetch-Site", "cross-site"}, {"Origin", "http://evil.example"}, {"User-Agent", "Mozilla/5.0 (X11; Linux)"}}) {
-                    HttpResponse<String> refused = harness.send(HttpRequest.newBuilder(harness.uri(path)).header(foreign[0], foreign[1]));
-                    assertThat(refused.statusCode()).as("%s with %s", path, foreign[1]).isEqualTo(403);
+                    HttpResponse<String> denied = harness.send(HttpRequest.newBuilder(harness.uri(path)).header(foreign[0], foreign[1]));
+                    assertThat(denied.statusCode()).as("%s with %s", path, foreign[1]).isEqualTo(403);
                 }
                 HttpResponse<String> posted = harness.send(HttpRequest.newBuilder(harness.uri(path))
                         .header("Sec-Fetch-Site", "cross-site").POST(BodyPublishers.noBody()));
@@ -78,7 +78,7 @@ class GuardedMasterTest {
     }
 
     @Test
-    void tokensAreForOneFileHoweverItIsWritten() throws Exception {
+    void tokenIsScopedToFileForEveryIdForm() throws Exception {
         SecuritySettings security = security("write key", 10, "read key", 60);
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config.withSecurity(security))) {
             harness.connected("a", "r1", 10);
@@ -96,9 +96,9 @@ class GuardedMasterTest {
             String reads = token(harness.get(lookup + "&read=yes"));
             assertThat(claims(reads)).startsWith("{\"fid\":\"" + fid + "\",");
             assertThat(signature(reads)).isNotEqualTo(signature(writes));
-            HttpResponse<String> ofVolume = harness.get("/dir/lookup?volumeId=" + fid);
-            assertThat(ofVolume.statusCode()).isEqualTo(200);
-            assertThat(ofVolume.headers().firstValue("Authorization")).isEmpty();
+            HttpResponse<String> volumeLookup = harness.get("/dir/lookup?volumeId=" + fid);
+            assertThat(volumeLookup.statusCode()).isEqualTo(200);
+            assertThat(volumeLookup.headers().firstValue("Authorization")).isEmpty();
             HttpResponse<String> assigned = harness.get("/dir/assign");
             String claims = claims(token(assigned));
             assertThat(claims).contains("\"count\":1,");
@@ -107,29 +107,29 @@ class GuardedMasterTest {
     }
 
     @Test
-    void whiteListAndKeysChangeWhileItRunsAlsoIfThereWereNone() throws Exception {
+    void enablesAndUpdatesWhiteListAndKeysAtRuntime() throws Exception {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {
             harness.connected("a", "r1", 10);
             assertThat(harness.get("/dir/assign").headers().firstValue("Authorization")).isEmpty();
 
-            harness.master.guardBy(security("key", 10, "", 0, "127.0.0.1", "::1"));
+            harness.master.updateSecurity(security("key", 10, "", 0, "127.0.0.1", "::1"));
             assertThat(claims(token(harness.get("/dir/assign")))).contains("\"exp\":");
 
-            harness.master.guardBy(security("", 0, "", 0, "10.1.2.3"));
+            harness.master.updateSecurity(security("", 0, "", 0, "10.1.2.3"));
             assertThat(harness.get("/dir/assign").statusCode()).isEqualTo(401);
             assertThat(harness.get("/cluster/status").statusCode()).isEqualTo(200);
 
-            assertThatThrownBy(() -> harness.master.guardBy(security("key", 0, "", 0, "nonsense")))
+            assertThatThrownBy(() -> harness.master.updateSecurity(security("key", 0, "", 0, "nonsense")))
                     .hasMessageContaining("nonsense");
             assertThat(harness.get("/dir/assign").statusCode()).as("unchanged").isEqualTo(401);
 
-            harness.master.guardBy(SecuritySettings.OPEN);
+            harness.master.updateSecurity(SecuritySettings.OPEN);
             assertThat(harness.get("/dir/assign").headers().firstValue("Authorization")).isEmpty();
         }
     }
 
-    private static String token(HttpResponse<String> answer) {
-        String header = answer.headers().firstValue("Authorization").orElse("");
+    private static String token(HttpResponse<String> response) {
+        String header = response.headers().firstValue("Authorization").orElse("");
         assertThat(header).startsWith("Bearer ");
         return header.substring("Bearer ".length());
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class HealthTest {
     @Test
-    void theLeaderReportsServersThatAreDownAndOtherMastersWhatTheyWaitFor(TestDirectory directory) throws Exception {
+    void reportsDownServersAndWaitingMasters(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory);
                 FakeVolumeServer server = new FakeVolumeServer(masters.rpc, "v1", "dc1", "r1", 20)) {
             masters.start(0, 0);

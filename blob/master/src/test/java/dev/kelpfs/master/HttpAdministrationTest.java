@@ -35,26 +35,26 @@ class HttpAdministrationTest {
 
     /** A misspelled TTL parameter would otherwise keep a file forever. */
     @Test
-    void parametersThatWouldHaveNoEffectAreRefused() throws Exception {
+    void rejectsIneffectiveParameters() throws Exception {
         harness.connected("a", "r1", 100);
         for (String wrong : List.of("/dir/assign?TTL=1d", "/dir/assign?data_center=a", "/dir/assign?ttl=1d&ttl=2d",
                 "/vol/grow?count=1&Replication=001", "/vol/vacuum?garbagethreshold=0.1")) {
-            HttpResponse<String> refused = harness.get(wrong);
-            assertThat(refused.statusCode()).as(wrong).isEqualTo(406);
-            assertThat(refused.body()).as(wrong).containsAnyOf("use ", "specify it once");
+            HttpResponse<String> rejected = harness.get(wrong);
+            assertThat(rejected.statusCode()).as(wrong).isEqualTo(406);
+            assertThat(rejected.body()).as(wrong).containsAnyOf("use ", "specify it once");
         }
         assertThat(harness.postForm("/dir/assign", "Count=2").statusCode()).isEqualTo(406);
         assertThat(harness.get("/dir/assign?count=1&count=1&_=17").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void aCollectionIsDeletedOnlyUnderItsName() throws Exception {
+    void collectionDeleteRequiresName() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         assertThat(harness.get("/dir/assign").statusCode()).isEqualTo(200);
-        String picture = harness.get("/dir/assign?collection=pictures").body();
-        assertThat(picture).startsWith("{\"fid\":\"");
-        String volume = picture.substring("{\"fid\":\"".length(), picture.indexOf(','));
-        harness.awaitCopies(8);
+        String assigned = harness.get("/dir/assign?collection=pictures").body();
+        assertThat(assigned).startsWith("{\"fid\":\"");
+        String volume = assigned.substring("{\"fid\":\"".length(), assigned.indexOf(','));
+        harness.awaitReplicas(8);
         assertThat(harness.get("/col/delete").statusCode()).isEqualTo(400);
         assertThat(harness.get("/col/delete?collection=").body()).startsWith("{\"error\":\"collection is required");
         HttpResponse<String> unknown = harness.get("/col/delete?collection=x");
@@ -72,17 +72,17 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void aServerThatDoesNotDeleteIsAnError() throws Exception {
+    void reportsServerThatFailsToDelete() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         harness.get("/dir/assign?collection=pictures");
-        server.refusesDeletions = true;
-        HttpResponse<String> answer = harness.get("/col/delete?collection=pictures");
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).contains("a deletes nothing").contains("only partially deleted");
+        server.rejectsDeletions = true;
+        HttpResponse<String> response = harness.get("/col/delete?collection=pictures");
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("a deletes nothing").contains("only partially deleted");
     }
 
     @Test
-    void vacuumReturnsTheTopology() throws Exception {
+    void vacuumReturnsTopology() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 20);
         server.addVolume(VolumeInformationMessage.newBuilder().setId(1).setVersion(3).setSize(1000).setDeletedByteCount(250)
                 .setDeleteCount(1));
@@ -99,7 +99,7 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void aVolumeOnDisconnectedServersIsNotReportedAsUnknown() throws Exception {
+    void offlineVolumeIsNotReportedAsUnknown() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 20);
         server.addVolume(VolumeInformationMessage.newBuilder().setId(3).setVersion(3).setCollection("pics"));
         server.connect(harness.address());
@@ -111,10 +111,10 @@ class HttpAdministrationTest {
         // After seeing volumes that this cluster did not create, the master expects more for a while.
         harness.skip(Duration.ofSeconds(16));
         Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() != 200);
-        HttpResponse<String> away = harness.get("/dir/lookup?volumeId=3");
-        assertThat(away.statusCode()).isEqualTo(503);
-        assertThat(away.headers().firstValue("Retry-After")).hasValue("1");
-        assertThat(away.body()).contains("volume id 3 is only on", "disconnected servers");
+        HttpResponse<String> offline = harness.get("/dir/lookup?volumeId=3");
+        assertThat(offline.statusCode()).isEqualTo(503);
+        assertThat(offline.headers().firstValue("Retry-After")).hasValue("1");
+        assertThat(offline.body()).contains("volume id 3 is only on", "disconnected servers");
         assertThat(harness.get("/3,01637037d6").statusCode()).isEqualTo(503);
         assertThat(harness.get("/dir/lookup?volumeId=4").statusCode()).isEqualTo(404);
 
@@ -127,7 +127,7 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void lookupsOfErasureCodedVolumesListOneServerForEachShard() throws Exception {
+    void ecLookupListsOneLocationPerShard() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         server.send(Heartbeat.newBuilder().addEcShards(VolumeEcShardInformationMessage.newBuilder()
                 .setId(7).setCollection("old").setEcIndexBits(0b101)));
@@ -148,13 +148,13 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void parametersAreAcceptedInBothKindsOfForms() throws Exception {
+    void acceptsMultipartFormParameters() throws Exception {
         harness.connected("a", "r1", 100);
         String form = "--x\r\nContent-Disposition: form-data; name=\"count\"\r\n\r\n3\r\n"
                 + "--x\r\nContent-Disposition: form-data; name=\"replication\"\r\n\r\n000\r\n--x--\r\n";
-        HttpResponse<String> answer = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign?replication=abc"))
+        HttpResponse<String> response = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign?replication=abc"))
                 .header("Content-Type", "multipart/form-data; boundary=x").POST(BodyPublishers.ofString(form)));
-        assertThat(answer.body()).endsWith("\"count\":3}");
+        assertThat(response.body()).endsWith("\"count\":3}");
         HttpResponse<String> torn = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign"))
                 .header("Content-Type", "multipart/form-data; boundary=x").POST(BodyPublishers.ofString("--x\r\nContent")));
         assertThat(torn.statusCode()).isEqualTo(400);
@@ -162,23 +162,23 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void invalidParametersAreRefusedWithTheReason() throws Exception {
+    void rejectsInvalidParametersWithReason() throws Exception {
         harness.connected("a", "r1", 100);
-        assertRefused("/dir/assign?preallocate=-1", "preallocate must not be negative");
-        assertRefused("/dir/assign?preallocate=x", "parameter preallocate must be a number, got \\\"x\\\"");
-        assertRefused("/dir/assign?memoryMapMaxSizeMb=4294967296", "memoryMapMaxSizeMb must be between 0 and 4294967295");
-        assertRefused("/dir/assign?replication=00x", "unexpected replication type: 00x");
-        assertRefused("/dir/assign?replication=0000", "unexpected replication type: 0000");
-        assertRefused("/dir/assign?ttl=-3m", "ttl");
-        assertRefused("/dir/assign?ttl=300y", "ttl");
-        assertRefused("/dir/assign?collection=a/b", "collection");
-        assertRefused("/vol/grow?count=-1", "can not parse parameter count -1");
-        assertRefused("/vol/grow", "can not parse parameter count");
+        assertRejected("/dir/assign?preallocate=-1", "preallocate must not be negative");
+        assertRejected("/dir/assign?preallocate=x", "parameter preallocate must be a number, got \\\"x\\\"");
+        assertRejected("/dir/assign?memoryMapMaxSizeMb=4294967296", "memoryMapMaxSizeMb must be between 0 and 4294967295");
+        assertRejected("/dir/assign?replication=00x", "unexpected replication type: 00x");
+        assertRejected("/dir/assign?replication=0000", "unexpected replication type: 0000");
+        assertRejected("/dir/assign?ttl=-3m", "ttl");
+        assertRejected("/dir/assign?ttl=300y", "ttl");
+        assertRejected("/dir/assign?collection=a/b", "collection");
+        assertRejected("/vol/grow?count=-1", "can not parse parameter count -1");
+        assertRejected("/vol/grow", "can not parse parameter count");
         assertThat(harness.get("/vol/grow?count=0").body()).isEqualTo("{\"count\":0}");
     }
 
     @Test
-    void unsupportedMethodsAreRefused() throws Exception {
+    void rejectsUnsupportedMethods() throws Exception {
         HttpResponse<String> status = harness.postForm("/cluster/status", "a=b");
         assertThat(status.statusCode()).isEqualTo(405);
         assertThat(status.body()).isEmpty();
@@ -192,20 +192,20 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void aLookupWithoutIdExplainsTheParameters() throws Exception {
+    void lookupWithoutIdShowsUsage() throws Exception {
         for (String target : List.of("/dir/lookup", "/dir/lookup?fileId=3/01637037d6")) {
-            HttpResponse<String> answer = harness.get(target);
-            assertThat(answer.statusCode()).isEqualTo(404);
-            assertThat(answer.body()).isEqualTo(
+            HttpResponse<String> response = harness.get(target);
+            assertThat(response.statusCode()).isEqualTo(404);
+            assertThat(response.body()).isEqualTo(
                     "{\"error\":\"Unknown volume id ; specify volumeId=3 or fileId=3,01637037d6, including" + " the comma\"}");
         }
     }
 
     @Test
-    void volumeIdsAbove32BitsAreRefused() throws Exception {
+    void rejectsVolumeIdsAbove32Bits() throws Exception {
         harness.connected("a", "r1", 100);
         assertThat(harness.get("/dir/assign").statusCode()).isEqualTo(200);
-        harness.awaitCopies(7);
+        harness.awaitReplicas(7);
         assertThat(harness.get("/dir/lookup?volumeId=1").statusCode()).isEqualTo(200);
         String cutTo1 = Long.toString((1L << 32) + 1);
         assertThat(harness.get("/dir/lookup?volumeId=" + cutTo1).body())
@@ -216,16 +216,16 @@ class HttpAdministrationTest {
     }
 
     @Test
-    void contentTypesOfFormsAreCaseInsensitive() throws Exception {
+    void formContentTypeIsCaseInsensitive() throws Exception {
         harness.connected("a", "r1", 100);
-        HttpResponse<String> answer = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign"))
+        HttpResponse<String> response = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign"))
                 .header("Content-Type", "Application/X-WWW-Form-Urlencoded").POST(BodyPublishers.ofString("replication=abc")));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(406);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(406);
     }
 
-    private void assertRefused(String target, String reason) throws Exception {
-        HttpResponse<String> answer = harness.get(target);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(406);
-        assertThat(answer.body()).startsWith("{\"error\":\"").contains(reason);
+    private void assertRejected(String target, String reason) throws Exception {
+        HttpResponse<String> response = harness.get(target);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(406);
+        assertThat(response.body()).startsWith("{\"error\":\"").contains(reason);
     }
 }

@@ -65,7 +65,7 @@ class MasterFollowerServerTest {
     }
 
     @Test
-    void lookupsContinueDuringAnElection(TestDirectory directory) throws Exception {
+    void servesLookupsDuringElection(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory);
                 Server follower = follower(masters);
                 RpcChannels channels = new RpcChannels(masters.rpc);
@@ -77,7 +77,7 @@ class MasterFollowerServerTest {
             assertThat(early.statusCode()).as("no master can confirm that the volume does not exist").isEqualTo(503);
             assertThat(early.body()).contains("does not know the volume").contains("try again");
             assertThat(early.headers().firstValue("Retry-After")).isPresent();
-            assertThatThrownBy(() -> grpc.lookupVolume(ask("1"))).isInstanceOf(StatusRuntimeException.class)
+            assertThatThrownBy(() -> grpc.lookupVolume(lookupRequest("1"))).isInstanceOf(StatusRuntimeException.class)
                     .hasMessageContaining("UNAVAILABLE: raft.Server: Not current leader");
 
             for (int i = 0; i < 3; i++) masters.start(i, 0);
@@ -97,7 +97,7 @@ class MasterFollowerServerTest {
             assertFound(follower, grpc, server, volume, fid);
             assertThat(get(follower, "/dir/lookup?volumeId=4000").statusCode()).as("confirmed by the masters").isEqualTo(404);
             assertThat(get(follower, "/4000,01637037d6").statusCode()).isEqualTo(404);
-            assertThat(grpc.lookupVolume(ask("4000")).getVolumeIdLocations(0).getError()).contains("not found");
+            assertThat(grpc.lookupVolume(lookupRequest("4000")).getVolumeIdLocations(0).getError()).contains("not found");
             assertThat(get(follower, "/dir/lookup?volumeId=pictures").statusCode()).isEqualTo(404);
 
             assertThat(get(follower, "/dir/assign").statusCode()).isEqualTo(406);
@@ -131,9 +131,9 @@ class MasterFollowerServerTest {
 
     private void assertFound(Server follower, SeaweedBlockingStub grpc, FakeVolumeServer server, String volume, String fid)
             throws Exception {
-        HttpResponse<String> answer = get(follower, "/dir/lookup?volumeId=" + volume);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).contains("\"url\":\"" + server.url() + "\"");
+        HttpResponse<String> response = get(follower, "/dir/lookup?volumeId=" + volume);
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).contains("\"url\":\"" + server.url() + "\"");
         HttpResponse<String> redirect = get(follower, "/" + fid + "?width=1");
         assertThat(redirect.statusCode()).isEqualTo(308);
         assertThat(redirect.headers().firstValue("Location").orElse("")).endsWith("/" + fid + "?width=1");
@@ -144,7 +144,7 @@ class MasterFollowerServerTest {
         assertThat(both.getVolumeIdLocations(1).getError()).contains("Unknown volume id");
     }
 
-    private static LookupVolumeRequest ask(String volume) {
+    private static LookupVolumeRequest lookupRequest(String volume) {
         return LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume).build();
     }
 }

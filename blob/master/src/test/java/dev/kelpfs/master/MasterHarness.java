@@ -60,7 +60,7 @@ final class MasterHarness implements AutoCloseable {
         this.disk = disk;
         this.settings = settings;
         this.master = startMaster();
-        this.channels = new RpcChannels(rpc, master.toOthers());
+        this.channels = new RpcChannels(rpc, master.clientTls());
     }
 
     private Server startMaster() throws IOException {
@@ -88,7 +88,7 @@ final class MasterHarness implements AutoCloseable {
 
     /** Adds a server that is not connected yet. */
     FakeVolumeServer server(String id, String dataCenter, String rack, int slots) throws IOException {
-        FakeVolumeServer server = new FakeVolumeServer(rpc, master.toOthers(), id, dataCenter, rack, slots);
+        FakeVolumeServer server = new FakeVolumeServer(rpc, master.clientTls(), id, dataCenter, rack, slots);
         servers.add(server);
         return server;
     }
@@ -120,24 +120,24 @@ final class MasterHarness implements AutoCloseable {
      * Waits until the master knows the given number of volume replicas. It learns of a new volume shortly after the
      * servers create it.
      */
-    void awaitCopies(long expected) throws Exception {
+    void awaitReplicas(long expected) throws Exception {
         Await.until("the master knows " + expected + " replicas", Duration.ofSeconds(60), () -> grpc()
                 .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo().getDiskInfosMap().values().stream()
                 .mapToLong(DiskInfo::getVolumeCount).sum() == expected);
     }
 
     HttpResponse<String> get(String target) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(uri(target)).timeout(Await.LONGEST).build(), BodyHandlers.ofString());
+        return client.send(HttpRequest.newBuilder(uri(target)).timeout(Await.MAX_TIMEOUT).build(), BodyHandlers.ofString());
     }
 
     HttpResponse<String> postForm(String target, String form) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(uri(target)).timeout(Await.LONGEST)
+        return client.send(HttpRequest.newBuilder(uri(target)).timeout(Await.MAX_TIMEOUT)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString(form)).build(), BodyHandlers.ofString());
     }
 
     HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        return client.send(request.timeout(Await.LONGEST).build(), BodyHandlers.ofString());
+        return client.send(request.timeout(Await.MAX_TIMEOUT).build(), BodyHandlers.ofString());
     }
 
     URI uri(String target) {

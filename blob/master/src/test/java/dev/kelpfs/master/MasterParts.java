@@ -65,7 +65,7 @@ public final class MasterParts {
                 new MasterMetrics(new PrometheusRegistry(), world.clock.instant()),
                 world.threads, new AccessControl(SecuritySettings.OPEN, world.clock),
                 PeerHttpSettings.PLAIN),
-                new Simulated(world), world.address);
+                new SimulatedQuorum(world), world.address);
     }
 
     /** Starts tracking leadership, and takes over when elected. */
@@ -87,7 +87,7 @@ public final class MasterParts {
         router.leaderStreams().close();
     }
 
-    private static final class NoChanges implements MemberChanges {
+    private static final class FixedMembership implements MemberChanges {
         private static final String REASON = "membership changes are not supported in simulations";
 
         @Override
@@ -112,7 +112,7 @@ public final class MasterParts {
     }
 
     /** The quorum of a master with a simulated Raft group. */
-    private record Simulated(World world) implements MasterQuorum {
+    private record SimulatedQuorum(World world) implements MasterQuorum {
         @Override
         public StateLog log() {
             return world.log;
@@ -123,7 +123,7 @@ public final class MasterParts {
 
         @Override
         public Inheritance inherit() throws IOException {
-            return new Inheritance(ClusterBootstrap.found(world.log, world.clusterId, 0), false);
+            return new Inheritance(ClusterBootstrap.createIfAbsent(world.log, world.clusterId, 0), false);
         }
 
         @Override
@@ -133,7 +133,7 @@ public final class MasterParts {
 
         @Override
         public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
-            return JoinResponse.newBuilder().setRefusal(NoChanges.REASON).build();
+            return JoinResponse.newBuilder().setRefusal(FixedMembership.REASON).build();
         }
 
         @Override
@@ -143,7 +143,7 @@ public final class MasterParts {
 
         @Override
         public MemberChanges changes() {
-            return new NoChanges();
+            return new FixedMembership();
         }
 
         @Override

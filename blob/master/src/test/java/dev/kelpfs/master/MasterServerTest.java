@@ -47,10 +47,10 @@ class MasterServerTest {
     }
 
     @Test
-    void theFirstAssignWaitsForTheFirstVolumeServer() throws Exception {
-        CompletableFuture<HttpResponse<String>> answer = CompletableFuture.supplyAsync(() -> get("/dir/assign"));
+    void firstAssignWaitsForVolumeServer() throws Exception {
+        CompletableFuture<HttpResponse<String>> result = CompletableFuture.supplyAsync(() -> get("/dir/assign"));
         FakeVolumeServer server = harness.connected("a", "r1", 100);
-        HttpResponse<String> response = answer.get(60, TimeUnit.SECONDS);
+        HttpResponse<String> response = result.get(60, TimeUnit.SECONDS);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(response.body()).matches(
                 "\\{\"fid\":\"\\d+,[0-9a-f]{10,}\",\"url\":\"" + server.url() + "\",\"publicUrl\":\"" + server.url() + "\",\"count\":1}");
@@ -60,23 +60,23 @@ class MasterServerTest {
     }
 
     @Test
-    void anAssignThatNeedsTwoServersWaitsForTheSecond() throws Exception {
+    void replicatedAssignWaitsForSecondServer() throws Exception {
         harness.connected("a", "r1", 100);
-        CompletableFuture<AssignResponse> answer = CompletableFuture.supplyAsync(
+        CompletableFuture<AssignResponse> result = CompletableFuture.supplyAsync(
                 () -> harness.grpc().assign(AssignRequest.newBuilder().setReplication("001").build()));
         harness.connected("b", "r1", 100);
-        AssignResponse response = answer.get(60, TimeUnit.SECONDS);
+        AssignResponse response = result.get(60, TimeUnit.SECONDS);
         assertThat(response.getReplicasCount()).isEqualTo(1);
         assertThat(Set.of(response.getLocation().getUrl(), response.getReplicas(0).getUrl())).hasSize(2);
     }
 
     @Test
-    void growthMakesAsManyVolumesAsTheSettingsSayOrAThirdOfTheRoom() throws Exception {
+    void growsByConfiguredCountUpToThirdOfCapacity() throws Exception {
         harness.connected("a", "r1", 32);
         assign("");
-        harness.awaitCopies(7);
+        harness.awaitReplicas(7);
         assign("?collection=pictures");
-        harness.awaitCopies(8);
+        harness.awaitReplicas(8);
         assertThat(harness.get("/dir/status").body()).contains("\"Max\":32,\"Free\":24").contains("\"VolumeIds\":\" 1-8\"");
     }
 
@@ -84,7 +84,7 @@ class MasterServerTest {
     void idsAreUniqueAcrossClientsAndRestarts() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         Set<Long> keys = new HashSet<>();
-        for (int life = 0; life < 3; life++) {
+        for (int restart = 0; restart < 3; restart++) {
             try (ExecutorService clients = Executors.newFixedThreadPool(8)) {
                 List<CompletableFuture<List<Long>>> work = new ArrayList<>();
                 for (int c = 0; c < 8; c++) {
@@ -94,7 +94,7 @@ class MasterServerTest {
                     for (long key : one.get(60, TimeUnit.SECONDS)) assertThat(keys.add(key)).as("key %s", key).isTrue();
                 }
             }
-            harness.awaitCopies(7);
+            harness.awaitReplicas(7);
             harness.restart();
             server.connect(harness.address());
         }
@@ -102,7 +102,7 @@ class MasterServerTest {
     }
 
     @Test
-    void aReservedRangeOfKeysIsNotAssignedToOthers() {
+    void doesNotReassignReservedKeys() {
         connect("a");
         FileId first = FileId.parse(harness.grpc().assign(AssignRequest.newBuilder().setCount(100).build()).getFid());
         FileId second = FileId.parse(harness.grpc().assign(AssignRequest.newBuilder().setCount(1).build()).getFid());
@@ -110,7 +110,7 @@ class MasterServerTest {
     }
 
     @Test
-    void aReportedKeyAboveTheHighWaterMarkRaisesNewKeys() throws Exception {
+    void reportedKeyRaisesHighWaterMark() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.connect(harness.address());
         server.send(server.full().setMaxFileKey(5_000_000));
@@ -131,7 +131,7 @@ class MasterServerTest {
 
     /** Covers masters that lost their state or replaced SeaweedFS. Clients treat "not found" as a deletion. */
     @Test
-    void aNewClusterAnswersNotFoundOnlyAfterOldServersHadTimeToConnect() throws Exception {
+    void newClusterDefersNotFoundUntilGracePeriodEnds() throws Exception {
         assertThat(harness.get("/dir/lookup?volumeId=9").statusCode()).isEqualTo(404);
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.addUnserved(7);
@@ -143,10 +143,10 @@ class MasterServerTest {
 
     /** The servers may have erasure-coded volumes that the master does not know about. */
     @Test
-    void aNewLeaderAnswersNotFoundOnlyAfterAllServersHaveReconnected() throws Exception {
+    void newLeaderDefersNotFoundUntilServersReconnect() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         assertThat(assign("").statusCode()).isEqualTo(200);
-        harness.awaitCopies(7);
+        harness.awaitReplicas(7);
         assertThat(harness.get("/dir/lookup?volumeId=999").statusCode()).isEqualTo(404);
         harness.restart();
         assertThat(harness.get("/dir/lookup?volumeId=999").statusCode()).isEqualTo(503);
@@ -158,7 +158,7 @@ class MasterServerTest {
     void volumesOfDisconnectedServersAreNeitherFoundNorAssigned() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         assign("");
-        harness.awaitCopies(7);
+        harness.awaitReplicas(7);
         assertThat(harness.get("/dir/lookup?volumeId=1").body())
                 .isEqualTo("{\"volumeOrFileId\":\"1\",\"locations\":[{\"url\":\""
                 + server.url() + "\",\"publicUrl\":\"" + server.url() + "\",\"dataCenter\":\"dc1\",\"grpcPort\":"
@@ -177,10 +177,10 @@ class MasterServerTest {
     }
 
     @Test
-    void aFailingServerNeitherBlocksGrowthNorLeavesIncompleteVolumes() throws Exception {
+    void failingServerNeitherBlocksGrowthNorLeavesPartialVolumes() throws Exception {
         FakeVolumeServer good = harness.connected("good", "r1", 100);
         FakeVolumeServer bad = harness.connected("bad", "r1", 100);
-        bad.refusesVolumes = true;
+        bad.rejectsVolumes = true;
         assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setReplication("001").build()))
                 .isInstanceOfSatisfying(StatusRuntimeException.class, failed -> {
                     assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
@@ -191,16 +191,16 @@ class MasterServerTest {
     }
 
     @Test
-    void badOptionsAreRefusedWithTheReason() throws Exception {
+    void rejectsInvalidOptionsWithReason() throws Exception {
         harness.connected("a", "r1", 100);
         assertThat(assign("?replication=abc").body()).startsWith("{\"error\":\"unexpected replication type: abc");
         assertThat(assign("?replication=abc").statusCode()).isEqualTo(406);
         assertThat(assign("?ttl=3x").statusCode()).isEqualTo(406);
         assertThat(assign("?count=18446744073709551615").statusCode()).isEqualTo(406);
         for (String hostile : List.of("..", ".", "a%2Fb", "..%5Cb", "a%00b", "a%0Ab", "%E4%BD%A0".repeat(67), "x".repeat(60_000))) {
-            HttpResponse<String> refused = assign("?collection=" + hostile);
-            assertThat(refused.statusCode()).as(hostile).isEqualTo(406);
-            assertThat(refused.body()).as(hostile).startsWith("{\"error\":\"").contains("collection name").hasSizeLessThan(300);
+            HttpResponse<String> rejected = assign("?collection=" + hostile);
+            assertThat(rejected.statusCode()).as(hostile).isEqualTo(406);
+            assertThat(rejected.body()).as(hostile).startsWith("{\"error\":\"").contains("collection name").hasSizeLessThan(300);
         }
         assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setCollection("x".repeat(1 << 20)).build()))
                 .hasMessageContaining("collection name exceeds").message().hasSizeLessThan(300);
@@ -211,7 +211,7 @@ class MasterServerTest {
     }
 
     @Test
-    void formParametersOverrideTheQueryAndPrettyIndents() throws Exception {
+    void formOverridesQueryAndPrettyIndents() throws Exception {
         harness.connected("a", "r1", 100);
         assertThat(harness.postForm("/dir/assign?replication=abc", "replication=000&count=2").body()).endsWith("\"count\":2}");
         assertThat(harness.get("/dir/lookup?volumeId=99&pretty=y").body())
@@ -236,7 +236,7 @@ class MasterServerTest {
     }
 
     @Test
-    void theStatusPageListsServersThatAreDown() throws Exception {
+    void statusPageListsOfflineServers() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         assign("");
         assertThat(harness.get("/").body()).contains(server.url()).doesNotContain("Offline volume servers");
@@ -246,7 +246,7 @@ class MasterServerTest {
     }
 
     @Test
-    void aRedirectFollowsThePublicUrlWhateverItsForm() throws Exception {
+    void redirectUsesPublicUrl() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.setPublicUrl("https://cdn.example.org/v2");
         server.join(harness.address());
@@ -257,26 +257,26 @@ class MasterServerTest {
     }
 
     @Test
-    void aFileIdIsRedirectedToItsServer() throws Exception {
+    void redirectsFileIdToItsServer() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         assign("");
-        harness.awaitCopies(7);
-        HttpResponse<String> answer = harness.get("/1,01637037d6.jpg?width=10");
-        assertThat(answer.statusCode()).isEqualTo(308);
-        assertThat(answer.headers().firstValue("Location")).contains("http://" + server.url() + "/1,01637037d6.jpg?width=10");
+        harness.awaitReplicas(7);
+        HttpResponse<String> result = harness.get("/1,01637037d6.jpg?width=10");
+        assertThat(result.statusCode()).isEqualTo(308);
+        assertThat(result.headers().firstValue("Location")).contains("http://" + server.url() + "/1,01637037d6.jpg?width=10");
     }
 
     @Test
-    void everyCollectionFindsRoomOnASmallServer() throws Exception {
+    void smallServerFitsEveryCollection() throws Exception {
         harness.connected("a", "r1", 8);
         for (String query : List.of("", "?collection=news&ttl=1d", "?collection=notes", "?collection=pictures", "?ttl=3m")) {
-            HttpResponse<String> answer = harness.get("/dir/assign" + query);
-            assertThat(answer.statusCode()).as("%s: %s", query, answer.body()).isEqualTo(200);
+            HttpResponse<String> result = harness.get("/dir/assign" + query);
+            assertThat(result.statusCode()).as("%s: %s", query, result.body()).isEqualTo(200);
         }
     }
 
     @Test
-    void growthRequestsReportTheNumberOfNewVolumes() throws Exception {
+    void growReportsNewVolumeCount() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 5);
         assertThat(harness.get("/vol/grow?count=3").body()).isEqualTo("{\"count\":3}");
         assertThat(server.volumes).hasSize(3);
@@ -299,7 +299,7 @@ class MasterServerTest {
     }
 
     @Test
-    void heartbeatResponsesHaveTheSettingsAndTheLeader() {
+    void configurationIncludesSettingsAndLeader() {
         GetMasterConfigurationResponse known = harness.grpc().getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance());
         assertThat(known.getVolumeSizeLimitMB()).isEqualTo(1024);
         assertThat(known.getDefaultReplication()).isEqualTo("000");
@@ -308,22 +308,22 @@ class MasterServerTest {
     }
 
     @Test
-    void lookupsOverGrpcAnswerInOrder() {
+    void grpcLookupPreservesOrder() {
         connect("a");
         String fid = harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid();
-        var answer = harness.grpc().lookupVolume(
+        var result = harness.grpc().lookupVolume(
                 LookupVolumeRequest.newBuilder().addVolumeOrFileIds(fid).addVolumeOrFileIds("999").addVolumeOrFileIds("x").build());
-        assertThat(answer.getVolumeIdLocations(0).getVolumeOrFileId()).isEqualTo(FileId.parse(fid).volume().toString());
-        assertThat(answer.getVolumeIdLocations(0).getLocationsCount()).isEqualTo(1);
-        assertThat(answer.getVolumeIdLocations(1).getError()).isEqualTo("volume id 999 not found");
-        assertThat(answer.getVolumeIdLocations(2).getError()).isEqualTo("Unknown volume id x");
+        assertThat(result.getVolumeIdLocations(0).getVolumeOrFileId()).isEqualTo(FileId.parse(fid).volume().toString());
+        assertThat(result.getVolumeIdLocations(0).getLocationsCount()).isEqualTo(1);
+        assertThat(result.getVolumeIdLocations(1).getError()).isEqualTo("volume id 999 not found");
+        assertThat(result.getVolumeIdLocations(2).getError()).isEqualTo("Unknown volume id x");
     }
 
     @Test
-    void volumeListHasTheTopologyWithTotals() throws Exception {
+    void volumeListIncludesTopologyAndTotals() throws Exception {
         harness.connected("a", "r1", 100);
         assign("");
-        harness.awaitCopies(7);
+        harness.awaitReplicas(7);
         var tree = harness.grpc().volumeList(VolumeListRequest.newBuilder().setVolumeId(3).build()).getTopologyInfo();
         assertThat(tree.getDiskInfosOrThrow("").getVolumeCount()).isEqualTo(7);
         assertThat(tree.getDiskInfosOrThrow("").getFreeVolumeCount()).isEqualTo(93);

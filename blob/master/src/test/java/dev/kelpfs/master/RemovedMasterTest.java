@@ -23,53 +23,53 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class RemovedMasterTest {
     @Test
-    void aRemovedMasterRejoinsOnlyWhenAnAdministratorAddsIt(TestDirectory directory) throws Exception {
+    void removedMasterRejoinsOnlyWhenAdded(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             for (int i = 0; i < 3; i++) masters.start(i, 0);
             int leader = masters.leader();
-            int out = (leader + 1) % 3;
-            String name = masters.address(out).http();
+            int removed = (leader + 1) % 3;
+            String name = masters.address(removed).http();
             RaftRemoveServerRequest removal = RaftRemoveServerRequest.newBuilder().setId(name).build();
             masters.grpc(leader).raftRemoveServer(removal);
-            saysThatItIsOut(masters, out, leader);
+            awaitReportsRemoval(masters, removed, leader);
             assertThatThrownBy(() -> masters.grpc(leader).raftRemoveServer(removal))
                     .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("is not a member");
 
-            HttpResponse<String> refused = masters.get(out, "/dir/assign");
-            assertThat(refused.statusCode()).isEqualTo(503);
-            assertThat(refused.body()).contains("no longer a member", "cluster.raft.add -id=" + name).doesNotContain("try again");
-            assertThatThrownBy(() -> masters.grpc(out).assign(AssignRequest.newBuilder().setCount(1).build()))
+            HttpResponse<String> rejected = masters.get(removed, "/dir/assign");
+            assertThat(rejected.statusCode()).isEqualTo(503);
+            assertThat(rejected.body()).contains("no longer a member", "cluster.raft.add -id=" + name).doesNotContain("try again");
+            assertThatThrownBy(() -> masters.grpc(removed).assign(AssignRequest.newBuilder().setCount(1).build()))
                     .isInstanceOfSatisfying(StatusRuntimeException.class,
                             failed -> assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE))
                     .hasMessageContaining("raft.Server: Not current leader").hasMessageContaining("no longer a member");
 
             // Neither a restart, an empty directory nor a new leader re-adds it.
-            masters.stop(out);
-            masters.start(out, 0);
-            saysThatItIsOut(masters, out, leader);
-            masters.stop(out);
-            masters.start(out, 1);
-            saysThatItIsOut(masters, out, leader);
+            masters.stop(removed);
+            masters.start(removed, 0);
+            awaitReportsRemoval(masters, removed, leader);
+            masters.stop(removed);
+            masters.start(removed, 1);
+            awaitReportsRemoval(masters, removed, leader);
             masters.stop(leader);
             masters.start(leader, 0);
             int next = masters.leader();
-            saysThatItIsOut(masters, out, next);
+            awaitReportsRemoval(masters, removed, next);
             assertThat(members(masters, next)).isEqualTo(2);
 
             masters.grpc(next).raftAddServer(RaftAddServerRequest.newBuilder().setId(name).build());
             assertThat(members(masters, next)).isEqualTo(3);
-            Await.until("the master is ready again", ThreeMasters.LIMIT, () -> masters.get(out, "/readyz").statusCode() == 200
-                    && !masters.get(out, "/cluster/status").body().contains("WaitsFor"));
+            Await.until("the master is ready again", ThreeMasters.LIMIT, () -> masters.get(removed, "/readyz").statusCode() == 200
+                    && !masters.get(removed, "/cluster/status").body().contains("WaitsFor"));
         }
     }
 
-    private static void saysThatItIsOut(ThreeMasters masters, int out, int leader) throws Exception {
+    private static void awaitReportsRemoval(ThreeMasters masters, int removed, int leader) throws Exception {
         Await.until("the master reports its removal, the leader and the command to rejoin", ThreeMasters.LIMIT, () -> {
-            String status = masters.get(out, "/cluster/status").body();
+            String status = masters.get(removed, "/cluster/status").body();
             return status.contains("no longer a member") && status.contains("and leader " + masters.address(leader).http())
-                    && status.contains("cluster.raft.add -id=" + masters.address(out).http());
+                    && status.contains("cluster.raft.add -id=" + masters.address(removed).http());
         });
-        assertThat(masters.get(out, "/readyz").statusCode()).isEqualTo(503);
+        assertThat(masters.get(removed, "/readyz").statusCode()).isEqualTo(503);
     }
 
     private static int members(ThreeMasters masters, int index) {

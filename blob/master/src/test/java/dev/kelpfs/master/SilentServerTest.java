@@ -38,11 +38,11 @@ class SilentServerTest {
     }
 
     @Test
-    void requestsThatNeedASilentServerAreToldToRetry() throws Exception {
-        var refused = harness.get("/dir/assign?replication=001");
-        assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503);
-        assertThat(refused.headers().firstValue("Retry-After")).contains("1");
-        assertThat(refused.body()).containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
+    void requestsNeedingSilentServerAreRetryable() throws Exception {
+        var rejected = harness.get("/dir/assign?replication=001");
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(503);
+        assertThat(rejected.headers().firstValue("Retry-After")).contains("1");
+        assertThat(rejected.body()).containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
         assertThat(harness.get("/vol/grow?count=1&replication=001").body())
                 .containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
         assertThat(harness.get("/dir/assign").statusCode()).as("requests that do not need it succeed").isEqualTo(200);
@@ -50,7 +50,7 @@ class SilentServerTest {
     }
 
     @Test
-    void itReceivesWritesAgainAfterItsNextHeartbeat() throws Exception {
+    void resumesWritesAfterNextHeartbeat() throws Exception {
         assertThat(harness.get("/dir/assign?replication=001").statusCode()).isEqualTo(503);
         b.send(b.full());
         Await.until("b receives writes", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 200);
@@ -58,7 +58,7 @@ class SilentServerTest {
     }
 
     @Test
-    void itLeavesTheTopologyAfterTheTimeout() throws Exception {
+    void leavesTopologyAfterTimeout() throws Exception {
         // Pass one minute without heartbeats from b, leaving enough time for a's next heartbeat even on a busy machine.
         harness.skip(Duration.ofSeconds(42));
         a.send(a.full());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class StrayClusterTest {
     @Test
-    void theFirstClusterRefusesAMasterOfAnotherCluster(TestDirectory directory) throws Exception {
+    void rejectsMasterFromAnotherCluster(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory);
                 FakeVolumeServer server = new FakeVolumeServer(masters.rpc, "v1", "dc1", "r1", 20)) {
             masters.start(0, 0, new int[0]);

@@ -46,60 +46,60 @@ class StreamsTest {
     }
 
     @Test
-    void theFirstHeartbeatResponseHasTheSettings() throws Exception {
+    void firstHeartbeatResponseIncludesSettings() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.connect(harness.address());
-        HeartbeatResponse answer = server.answers.poll(60, TimeUnit.SECONDS);
-        assertThat(answer).isEqualTo(HeartbeatResponse.newBuilder()
+        HeartbeatResponse response = server.responses.poll(60, TimeUnit.SECONDS);
+        assertThat(response).isEqualTo(HeartbeatResponse.newBuilder()
                 .setVolumeSizeLimit(1024L << 20).setVolumeDigestSupported(true).build());
     }
 
     @Test
-    void aWrongDigestRequestsTheFullListAndRepeatsTheSettings() throws Exception {
+    void digestMismatchRequestsFullListAndResendsSettings() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 10);
         server.send(Heartbeat.newBuilder().addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
                 .addLocationUuids("directory of a").setVolumeDigest(1));
-        HeartbeatResponse answer = server.answers.poll(60, TimeUnit.SECONDS);
-        assertThat(answer.getResendFullVolumeList()).isTrue();
-        assertThat(answer.getVolumeSizeLimit()).isEqualTo(1024L << 20);
+        HeartbeatResponse response = server.responses.poll(60, TimeUnit.SECONDS);
+        assertThat(response.getResendFullVolumeList()).isTrue();
+        assertThat(response.getVolumeSizeLimit()).isEqualTo(1024L << 20);
     }
 
     @Test
-    void duplicateDirectoriesAreReportedAndEndTheStream() throws Exception {
+    void reportsDuplicateDirectoriesAndClosesStream() throws Exception {
         harness.connected("a", "r1", 10);
         FakeVolumeServer duplicate = harness.server("twin", "dc1", "r1", 10);
         duplicate.connect(harness.address());
-        duplicate.answers.clear();
+        duplicate.responses.clear();
         FakeVolumeServer second = harness.server("second", "dc1", "r1", 10);
         second.join(harness.address());
-        StreamObserver<Heartbeat> stream = harness.asyncGrpc().sendHeartbeat(new Recorder<>(second.answers, second.ends));
+        StreamObserver<Heartbeat> stream = harness.asyncGrpc().sendHeartbeat(new Recorder<>(second.responses, second.ends));
         stream.onNext(second.full().setId("third").setPort(7).clearLocationUuids().addLocationUuids("directory of a").build());
-        assertThat(second.answers.poll(60, TimeUnit.SECONDS).getDuplicatedUuidsList()).containsExactly("directory of a");
+        assertThat(second.responses.poll(60, TimeUnit.SECONDS).getDuplicatedUuidsList()).containsExactly("directory of a");
         assertThat(second.ends.poll(60, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.ALREADY_EXISTS);
     }
 
     @Test
-    void aStoppingMasterEndsTheStreams() throws Exception {
+    void shutdownClosesStreams() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 10);
         harness.master.close();
         assertThat(server.ends.poll(60, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test
-    void subscribersGetTheLeaderASnapshotAndAllChanges() throws Exception {
+    void subscribersGetLeaderSnapshotAndUpdates() throws Exception {
         FakeVolumeServer first = harness.connected("a", "r1", 100);
         BlockingQueue<KeepConnectedResponse> seen = new LinkedBlockingQueue<>();
         StreamObserver<KeepConnectedRequest> stream = follow("client", "me", seen);
-        VolumeLocation picture = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
-        assertThat(picture.getLeader()).isEqualTo(harness.address().withBothPorts());
-        assertThat(picture.getUrl()).isEqualTo(first.url());
+        VolumeLocation snapshot = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
+        assertThat(snapshot.getLeader()).isEqualTo(harness.address().withBothPorts());
+        assertThat(snapshot.getUrl()).isEqualTo(first.url());
         harness.grpc().assign(AssignRequest.getDefaultInstance());
         int grown = 0;
         while (grown < 7) {
-            VolumeLocation made = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
-            assertThat(made.getNewVidsCount()).isPositive();
-            assertThat(made.getLeader()).isEmpty();
-            grown += made.getNewVidsCount();
+            VolumeLocation created = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
+            assertThat(created.getNewVidsCount()).isPositive();
+            assertThat(created.getLeader()).isEmpty();
+            grown += created.getNewVidsCount();
         }
         first.disconnect();
         VolumeLocation gone = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
@@ -109,19 +109,19 @@ class StreamsTest {
     }
 
     @Test
-    void onlySubscribersOfKelpGetTheEndOfTheSnapshot() throws Exception {
+    void onlyKelpSubscribersGetSnapshotEndMarker() throws Exception {
         harness.connected("v1", "r1", 10);
         BlockingQueue<KeepConnectedResponse> kelpClient = new LinkedBlockingQueue<>();
-        BlockingQueue<KeepConnectedResponse> referenceClient = new LinkedBlockingQueue<>();
+        BlockingQueue<KeepConnectedResponse> seaweedClient = new LinkedBlockingQueue<>();
         harness.asyncGrpc().withInterceptors(KelpPeerHeader.announced())
                 .keepConnected(new Recorder<>(kelpClient, new LinkedBlockingQueue<>()))
                 .onNext(KeepConnectedRequest.newBuilder().setClientType("client").build());
-        follow("client", "", referenceClient);
+        follow("client", "", seaweedClient);
         assertThat(kelpClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl()).isNotEmpty();
         assertThat(kelpClient.poll(60, TimeUnit.SECONDS)).isEqualTo(KeepConnectedResponse.getDefaultInstance());
-        assertThat(referenceClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl()).isNotEmpty();
+        assertThat(seaweedClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl()).isNotEmpty();
         follow("filer", "f1:8888", new LinkedBlockingQueue<>());
-        assertThat(referenceClient.poll(60, TimeUnit.SECONDS).hasClusterNodeUpdate()).as("the next message is an update").isTrue();
+        assertThat(seaweedClient.poll(60, TimeUnit.SECONDS).hasClusterNodeUpdate()).as("the next message is an update").isTrue();
     }
 
     @Test
@@ -138,7 +138,7 @@ class StreamsTest {
     }
 
     @Test
-    void theLockRingIsSentWhenTheFilersOfAGroupAreStable() throws Exception {
+    void sendsLockRingOnceFilerGroupIsStable() throws Exception {
         BlockingQueue<KeepConnectedResponse> seen = new LinkedBlockingQueue<>();
         follow("client", "me", seen);
         StreamObserver<KeepConnectedRequest> first = follow("filer", "10.0.0.9:8888", new LinkedBlockingQueue<>());
@@ -157,7 +157,7 @@ class StreamsTest {
     }
 
     @Test
-    void aSampleOfMembersIsNotLargerThanAskedFor() throws Exception {
+    void memberListRespectsLimit() throws Exception {
         for (int i = 0; i < 5; i++) {
             BlockingQueue<KeepConnectedResponse> seen = new LinkedBlockingQueue<>();
             follow("filer", "10.0.0." + i + ":8888", seen);
@@ -200,22 +200,22 @@ class StreamsTest {
     }
 
     @Test
-    void requestsAreNotReadWhileTheClientReadsNoResponses() throws Exception {
+    void assignStreamAppliesBackpressure() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.setPublicUrl("x".repeat(100_000));
         server.join(harness.address());
         BlockingQueue<AssignResponse> seen = new LinkedBlockingQueue<>();
         AtomicReference<ClientCallStreamObserver<AssignRequest>> call = new AtomicReference<>();
-        var neverAsks = new ClientResponseObserver<AssignRequest, AssignResponse>() {
+        var stalledObserver = new ClientResponseObserver<AssignRequest, AssignResponse>() {
             @Override
-            public void beforeStart(ClientCallStreamObserver<AssignRequest> begun) {
-                call.set(begun);
-                begun.disableAutoRequestWithInitial(0);
+            public void beforeStart(ClientCallStreamObserver<AssignRequest> requestStream) {
+                call.set(requestStream);
+                requestStream.disableAutoRequestWithInitial(0);
             }
 
             @Override
-            public void onNext(AssignResponse answer) {
-                seen.add(answer);
+            public void onNext(AssignResponse response) {
+                seen.add(response);
             }
 
             @Override
@@ -224,7 +224,7 @@ class StreamsTest {
             @Override
             public void onCompleted() {}
         };
-        StreamObserver<AssignRequest> stream = harness.asyncGrpc().streamAssign(neverAsks);
+        StreamObserver<AssignRequest> stream = harness.asyncGrpc().streamAssign(stalledObserver);
         int requests = 2000;
         long before = newKey();
         for (int i = 0; i < requests; i++) stream.onNext(AssignRequest.newBuilder().setCount(1).build());

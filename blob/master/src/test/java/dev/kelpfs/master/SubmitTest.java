@@ -26,7 +26,7 @@ class SubmitTest {
     private HttpServer files;
     private MasterHarness harness;
     private volatile int status = 201;
-    private volatile String answer = "{\"name\":\"n\",\"size\":5,\"eTag\":\"12ab34cd\"}";
+    private volatile String responseBody = "{\"name\":\"n\",\"size\":5,\"eTag\":\"12ab34cd\"}";
 
     @BeforeEach
     void start() throws Exception {
@@ -46,7 +46,7 @@ class SubmitTest {
     }
 
     @Test
-    void aFormIsForwardedToAVolumeServer() throws Exception {
+    void forwardsFormToVolumeServer() throws Exception {
         HttpResponse<String> submitted = submit("/submit?ts=1700000000", "Multipart/Form-Data; boundary=x",
                 "--x\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nignored\r\n"
                         + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"dir/h\u00e9llo \\\"1\\\".txt\"\r\n"
@@ -62,7 +62,7 @@ class SubmitTest {
     }
 
     @Test
-    void aBodyWithoutAFormIsStoredAsTheFile() throws Exception {
+    void storesRawBodyAsFile() throws Exception {
         HttpResponse<String> submitted = harness.send(HttpRequest.newBuilder(harness.uri("/submit"))
                 .header("Content-Type", "image/png").header("Content-MD5", "abc").header("Seaweed-Mood", "calm")
                 .POST(BodyPublishers.ofString("hello")));
@@ -73,7 +73,7 @@ class SubmitTest {
     }
 
     @Test
-    void aFormWithoutAFileNameSubmitsItsFirstPart() throws Exception {
+    void submitsFirstPartIfNoFileName() throws Exception {
         submit("/submit", "multipart/form-data; boundary=x", "--x\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\none\r\n"
                 + "--x\r\nContent-Disposition: form-data; name=\"b\"\r\n\r\ntwo\r\n--x--\r\n");
         assertThat(stored().body).contains("\r\n\r\none\r\n").doesNotContain("two").doesNotContain("filename");
@@ -81,7 +81,7 @@ class SubmitTest {
 
     /** A file id holds exactly one complete file, so extra files and partial content are rejected. */
     @Test
-    void whatWouldBeLeftOutIsRefused() throws Exception {
+    void rejectsInputThatWouldBeIgnored() throws Exception {
         String file = "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\none\r\n";
         String field = "--x\r\nContent-Disposition: form-data; name=\"ttl\"\r\n\r\n1d\r\n";
         String type = "multipart/form-data; boundary=x";
@@ -96,7 +96,7 @@ class SubmitTest {
     }
 
     @Test
-    void requestsWithoutAFileAreRefused() throws Exception {
+    void rejectsRequestsWithoutFile() throws Exception {
         assertThat(submit("/submit", "application/X-WWW-Form-Urlencoded", "a=b").body()).contains("cannot contain a file");
         assertThat(submit("/submit", "multipart/form-data", "x").statusCode()).isEqualTo(400);
         assertThat(submit("/submit", "multipart/form-data; boundary=x", "--x--\r\n").body()).contains("has no parts");
@@ -119,13 +119,13 @@ class SubmitTest {
     }
 
     @Test
-    void errorsOfTheVolumeServerAreReturned() throws Exception {
+    void propagatesVolumeServerErrors() throws Exception {
         status = 500;
-        answer = "{\"error\":\"volume is full\"}";
-        HttpResponse<String> refused = submit("/submit", "text/plain", "hello");
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(refused.body()).contains("500 volume is full");
-        answer = "<html>";
+        responseBody = "{\"error\":\"volume is full\"}";
+        HttpResponse<String> rejected = submit("/submit", "text/plain", "hello");
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(rejected.body()).contains("500 volume is full");
+        responseBody = "<html>";
         assertThat(submit("/submit", "text/plain", "hello").body()).contains("is not JSON");
         files.stop(0);
         assertThat(submit("/submit", "text/plain", "hello").body()).contains("upload to 127.0.0.1:");
@@ -146,7 +146,7 @@ class SubmitTest {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             stored.add(new Stored(exchange.getRequestURI().toString(), exchange.getRequestHeaders().getFirst("Seaweed-Mood"), body));
-            byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = responseBody.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, bytes.length);
             exchange.getResponseBody().write(bytes);
         }

@@ -45,9 +45,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Three masters in this JVM, with real ports and directories, and clients for them. */
 final class ThreeMasters implements AutoCloseable {
-    static final Duration LIMIT = Await.LONGEST;
+    static final Duration LIMIT = Await.MAX_TIMEOUT;
     /** A long election timeout, so that a brief stall on this machine does not trigger an election. */
-    static final ElectionTimeout PATIENT = ElectionTimeout.from(Duration.ofSeconds(3));
+    static final ElectionTimeout LONG_TIMEOUT = ElectionTimeout.from(Duration.ofSeconds(3));
     private static final String HOST = "127.0.0.1";
 
     private final TestDirectory directory;
@@ -62,10 +62,10 @@ final class ThreeMasters implements AutoCloseable {
     private final List<@Nullable Server> masters = new ArrayList<>();
     private final boolean[] bootstrap = new boolean[3];
     /** Wall clock skew of each master in seconds; positive means ahead. */
-    private final AtomicLongArray clockErrors = new AtomicLongArray(3);
+    private final AtomicLongArray clockSkewSeconds = new AtomicLongArray(3);
 
     ThreeMasters(TestDirectory directory) {
-        this(directory, PATIENT);
+        this(directory, LONG_TIMEOUT);
     }
 
     ThreeMasters(TestDirectory directory, ElectionTimeout election) {
@@ -103,7 +103,7 @@ final class ThreeMasters implements AutoCloseable {
                 .withListeners(listeners)
                 .withVolumes(1024, false)
                 .withPeers(new PeerSettings(Arrays.stream(peers).mapToObj(this::address).toList(), election, bootstrap[index]));
-        InstantSource clock = () -> InstantSource.system().instant().plusSeconds(clockErrors.get(index));
+        InstantSource clock = () -> InstantSource.system().instant().plusSeconds(clockSkewSeconds.get(index));
         masters.set(index, MasterServer.start(config, new ServerEnvironment(
                 clock, ticker, new SecureRandom(), disk, http, rpc, new PrometheusRegistry(), _ -> { })));
     }
@@ -114,8 +114,8 @@ final class ThreeMasters implements AutoCloseable {
     }
 
     /** Sets the skew of a master's wall clock. */
-    void setClockWrong(int index, Duration by) {
-        clockErrors.set(index, by.toSeconds());
+    void setClockSkew(int index, Duration skew) {
+        clockSkewSeconds.set(index, skew.toSeconds());
     }
 
     /** Returns a master's {@code -mdir}. */

@@ -45,7 +45,7 @@ class ThreeMastersTest {
     private int leader;
     /** One of the two followers. */
     private int follower;
-    private int another;
+    private int otherFollower;
 
     @BeforeAll
     static void start(TestDirectory directory) throws IOException {
@@ -64,11 +64,11 @@ class ThreeMastersTest {
     void connect() throws InterruptedException {
         leader = masters.connectToLeader(server);
         follower = (leader + 1) % 3;
-        another = (leader + 2) % 3;
+        otherFollower = (leader + 2) % 3;
     }
 
     @Test
-    void aMasterAloneReportsTheMissingMasters(TestDirectory directory) throws Exception {
+    void loneMasterReportsMissingPeers(TestDirectory directory) throws Exception {
         try (ThreeMasters others = new ThreeMasters(directory)) {
             others.start(2, 0);
             Await.until("the status lists the first master as missing", ThreeMasters.LIMIT,
@@ -93,7 +93,7 @@ class ThreeMastersTest {
     }
 
     @Test
-    void aFollowerRefusesAsTheLeaderDoes() throws Exception {
+    void followerReturnsSameErrorsAsLeader() throws Exception {
         assertThat(masters.post(follower, "/cluster/status").statusCode()).isEqualTo(405);
         assertThat(masters.get(follower, "/favicon.ico").headers().firstValue("Content-Type")).contains("image/svg+xml");
         for (String odd : List.of("/collection/info?collection=a|b", "/dir/assign?replication=\"{^}",
@@ -106,25 +106,25 @@ class ThreeMastersTest {
     @Test
     void anyMasterCanTransferLeadership() throws Exception {
         String volume = assignOverHttp(leader);
-        masters.transferLeadership(another, follower);
+        masters.transferLeadership(otherFollower, follower);
         // The server has not connected to the new leader yet, but the leader knows it and assigns writes to it.
-        assignOverHttp(another);
+        assignOverHttp(otherFollower);
         assertThat(masters.get(follower, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
     }
 
     @Test
-    void aFailedLeaderIsReplacedAndCanRejoinWithoutItsDirectory() throws Exception {
+    void failedLeaderIsReplacedAndRejoinsWithEmptyDirectory() throws Exception {
         String volume = assignOverHttp(leader);
         int gone = leader;
-        RegisteredFiler away = filerThatWent(gone);
+        RegisteredFiler offline = registerOfflineFiler(gone);
         masters.stop(gone);
         int next = masters.leader();
         assertThat(next).isNotEqualTo(gone);
-        Await.until("the new leader remembers the filer", ThreeMasters.LIMIT, () -> filers(next).equals(List.of(away)));
+        Await.until("the new leader remembers the filer", ThreeMasters.LIMIT, () -> filers(next).equals(List.of(offline)));
         assignOverHttp(next);
         // Reconnect now: a server that is only presumed up is marked down after a while, however slow this machine is.
         masters.connectToLeader(server);
-        itsAbsenceIsShown(gone);
+        awaitReportedDown(gone);
 
         masters.start(gone, 1);
         Await.until("the master is a member again", ThreeMasters.LIMIT, () -> masters.get(gone, "/readyz").statusCode() == 200
@@ -141,7 +141,7 @@ class ThreeMastersTest {
     }
 
     /** Connects and disconnects a filer, and returns the leader's record of it. */
-    private static RegisteredFiler filerThatWent(int leader) throws InterruptedException {
+    private static RegisteredFiler registerOfflineFiler(int leader) throws InterruptedException {
         StreamObserver<KeepConnectedRequest> filer = SeaweedGrpc.newStub(masters.channel(leader))
                 .keepConnected(new Recorder<>(new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>()));
         filer.onNext(KeepConnectedRequest.newBuilder().setClientType("filer").setFilerGroup("old").setClientAddress("f:8888").build());
@@ -156,7 +156,7 @@ class ThreeMastersTest {
                 .map(KnownNames::getFiler).toList();
     }
 
-    private static void itsAbsenceIsShown(int gone) throws InterruptedException {
+    private static void awaitReportedDown(int gone) throws InterruptedException {
         Await.until("the leader's page shows the stopped master", ThreeMasters.LIMIT,
                 () -> masters.get(masters.leader(), "/ui/index.html").body().contains("not responding"));
         Await.until("the leader's status shows the stopped master's lag", ThreeMasters.LIMIT, () -> {
@@ -173,8 +173,8 @@ class ThreeMastersTest {
             socket.setSoTimeout((int) ThreeMasters.LIMIT.toMillis());
             String head = "GET " + target + " HTTP/1.1\r\nHost: " + master.http() + "\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return answer.substring(0, answer.indexOf('\r')) + answer.substring(answer.indexOf("\r\n\r\n"));
+            String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return response.substring(0, response.indexOf('\r')) + response.substring(response.indexOf("\r\n\r\n"));
         }
     }
 
@@ -185,8 +185,8 @@ class ThreeMastersTest {
      */
     private static String assignOverHttp(int index) throws InterruptedException {
         String body = Await.value("master " + index + " assigns", ThreeMasters.LIMIT, () -> {
-            var answer = masters.get(index, "/dir/assign");
-            return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.<String>empty();
+            var response = masters.get(index, "/dir/assign");
+            return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.<String>empty();
         });
         String fid = body.replaceAll(".*\"fid\":\"([^\"]+)\".*", "$1");
         assertThat(IDS.add(fid)).isTrue();

@@ -57,7 +57,7 @@ class UnreachableServerTest {
         FakeVolumeServer a = harness.connected("a", "r1", 100);
         FakeVolumeServer b = harness.connected("b", "r1", 100);
         FakeVolumeServer silent = silent("silent", "r1");
-        AssignResponse assigned = assignAsClientsDo("", "001");
+        AssignResponse assigned = assignWithRetry("", "001");
         assertThat(Set.of(assigned.getLocation().getUrl(), assigned.getReplicas(0).getUrl())).containsExactlyInAnyOrder(a.url(), b.url());
         Await.until("all volumes are created", TIMEOUT, () -> a.volumes.size() == 6 && b.volumes.size() == 6);
         assertThat(new TreeSet<>(a.volumes.keySet())).containsExactly(1, 2, 3, 4, 5, 6);
@@ -65,7 +65,7 @@ class UnreachableServerTest {
     }
 
     @Test
-    void layoutsGrowInParallelDespiteAnUnreachableServer() throws Exception {
+    void layoutsGrowInParallelDespiteUnreachableServers() throws Exception {
         FakeVolumeServer good = harness.connected("good", "r1", 1000);
         List<FakeVolumeServer> sending = new ArrayList<>(List.of(good));
         for (int i = 0; i < 5; i++) sending.add(silent("silent" + i, "r1"));
@@ -73,7 +73,7 @@ class UnreachableServerTest {
         List<Future<AssignResponse>> all = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             String collection = "c" + i;
-            all.add(clients.submit(() -> assignAsClientsDo(collection, "000")));
+            all.add(clients.submit(() -> assignWithRetry(collection, "000")));
         }
         for (Future<AssignResponse> one : all) {
             assertThat(one.get(60, TimeUnit.SECONDS).getLocation().getUrl()).isEqualTo(good.url());
@@ -83,35 +83,35 @@ class UnreachableServerTest {
     }
 
     @Test
-    void requestsThatNeedTheServerReportItsName() throws Exception {
+    void errorNamesUnreachableServer() throws Exception {
         harness.connected("a", "r1", 100);
         silent("silent", "r1");
         // On a busy machine, the first response may report that volumes are still being created.
         Await.until("the error names the server", TIMEOUT, () -> {
-            var answer = harness.get("/dir/assign?replication=001");
-            assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.headers().firstValue("Retry-After")).contains("1");
-            return answer.body().contains("silent is not responding");
+            var response = harness.get("/dir/assign?replication=001");
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.headers().firstValue("Retry-After")).contains("1");
+            return response.body().contains("silent is not responding");
         });
         assertThat(harness.get("/vol/grow?count=1&dataNode=silent").body()).contains("silent is not responding");
     }
 
     @Test
-    void growthReportsServersThatDidNotRespond() throws Exception {
+    void growthReportsUnresponsiveServers() throws Exception {
         for (int i = 0; i < 6; i++) silent("silent" + i, "r1");
         assertThat(harness.get("/vol/grow?count=1").body())
                 .contains("is not responding").contains("; and 2 more servers").doesNotContain("free slot");
     }
 
     @Test
-    void itIsTriedAgainWhenItReconnects() throws Exception {
+    void retriesServerAfterReconnect() throws Exception {
         FakeVolumeServer server = silent("a", "r1");
         assertThat(harness.get("/dir/assign").statusCode()).isEqualTo(503);
         server.disconnect();
         Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
         server.reportGrpcPort(0);
         server.join(harness.address());
-        assertThat(assignAsClientsDo("", "000").getFid()).isNotEmpty();
+        assertThat(assignWithRetry("", "000").getFid()).isNotEmpty();
     }
 
     private AssignResponse assign(String collection, String replication) {
@@ -119,12 +119,12 @@ class UnreachableServerTest {
     }
 
     /** Retries on retryable errors, because ten seconds may not be enough on a busy machine. */
-    private AssignResponse assignAsClientsDo(String collection, String replication) {
+    private AssignResponse assignWithRetry(String collection, String replication) {
         while (true) {
             try {
                 return assign(collection, replication);
-            } catch (StatusRuntimeException refused) {
-                if (refused.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) throw refused;
+            } catch (StatusRuntimeException rejected) {
+                if (rejected.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) throw rejected;
             }
         }
     }

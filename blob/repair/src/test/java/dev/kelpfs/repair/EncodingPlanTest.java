@@ -7,7 +7,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.EcCluster.PlainCopy;
+import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
 import dev.kelpfs.repair.ec.EcServer;
 import dev.kelpfs.repair.ec.EncodingPlan;
 import dev.kelpfs.repair.ec.FaultTolerance;
@@ -26,21 +26,21 @@ class EncodingPlanTest {
      */
     private static EncodingPlan plan(String replication, ShardRatio ratio, int... serversInRacks) {
         List<EcServer> servers = new ArrayList<>();
-        List<PlainCopy> copies = new ArrayList<>();
+        List<PlainReplica> replicas = new ArrayList<>();
         VolumeInformationMessage volume = VolumeInformationMessage.newBuilder()
                 .setId(1).setReplicaPlacement(ReplicaPlacement.parse(replication).toByte()).build();
         for (int rack = 0; rack < serversInRacks.length; rack++) {
             for (int i = 0; i < serversInRacks[rack]; i++) {
                 ServerAddress address = new ServerAddress("10.0." + rack + "." + i, 8080, 18080);
                 servers.add(new EcServer(address, "dc", "r" + rack, 0, 100));
-                if (i == 0 && copies.size() < ReplicaPlacement.parse(replication).copies()) copies.add(new PlainCopy(address, volume));
+                if (i == 0 && replicas.size() < ReplicaPlacement.parse(replication).replicaCount()) replicas.add(new PlainReplica(address, volume));
             }
         }
-        return EncodingPlan.of(new EcCluster(servers, Map.of(ONE, copies), Map.of()), ONE, ratio);
+        return EncodingPlan.of(new EcCluster(servers, Map.of(ONE, replicas), Map.of()), ONE, ratio);
     }
 
     @Test
-    void fiveServersSurviveTheLossOfOne() {
+    void fiveServersTolerateOneFailure() {
         EncodingPlan plan = plan("000", ShardRatio.DEFAULT, 5);
         assertThat(plan.after()).isEqualTo(new FaultTolerance(1, 0, 0));
         assertThat(plan.after().covers(plan.before())).isTrue();
@@ -49,7 +49,7 @@ class EncodingPlanTest {
 
     /** With three racks, one of them holds five shards, but only four may be lost. */
     @Test
-    void theLossOfARackNeedsFourRacks() {
+    void rackFaultToleranceNeedsFourRacks() {
         EncodingPlan three = plan("010", ShardRatio.DEFAULT, 3, 3, 3);
         assertThat(three.before()).isEqualTo(new FaultTolerance(1, 1, 0));
         assertThat(three.after().racks()).isZero();

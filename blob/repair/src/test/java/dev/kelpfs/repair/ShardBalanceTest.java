@@ -22,32 +22,32 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ShardBalanceTest {
-    private static final int ROOM = 1_000;
+    private static final int SHARD_SLOTS = 1_000;
     private static final int ALL = ShardRatio.DEFAULT.allBits();
 
     /** Losing one server must not cost more shards than can be rebuilt. */
     @Test
-    void threeRacksOfTwoServersKeepAtMostFourShardsOnAServer() {
+    void keepsAtMostFourShardsPerServerAcrossThreeRacks() {
         List<EcServer> servers = new ArrayList<>();
         for (int i = 0; i < 6; i++) servers.add(server(i, "dc", "r" + i / 2));
         for (int source = 0; source < 6; source++) {
             EcCluster cluster = cluster(servers, volume(1, Map.of(servers.get(source), ALL)));
-            Map<ServerAddress, Integer> after = afterwards(cluster).get(1);
+            Map<ServerAddress, Integer> after = applyPlan(cluster).get(1);
             assertThat(after).hasSize(6);
             assertThat(after.values()).allMatch(bits -> Integer.bitCount(bits) <= 4);
         }
     }
 
     @Test
-    void aRackWithOneServerGetsNoMoreThanFour() {
+    void singleServerRackGetsAtMostFourShards() {
         List<EcServer> servers = List.of(
                 server(0, "dc", "r0"), server(1, "dc", "r0"), server(2, "dc", "r1"), server(3, "dc", "r1"), server(4, "dc", "r2"));
-        Map<ServerAddress, Integer> after = afterwards(cluster(servers, volume(1, Map.of(servers.get(4), ALL)))).get(1);
+        Map<ServerAddress, Integer> after = applyPlan(cluster(servers, volume(1, Map.of(servers.get(4), ALL)))).get(1);
         assertThat(after.values()).allMatch(bits -> Integer.bitCount(bits) <= 4);
     }
 
     @Test
-    void aShardThatIsThereTwiceStaysWhereFewAre() {
+    void keepsDuplicateShardOnLessLoadedServer() {
         List<EcServer> servers = List.of(server(0, "dc", "r"), server(1, "dc", "r"), server(2, "dc", "r"), server(3, "dc", "r"));
         EcCluster cluster = cluster(servers, volume(1, Map.of(
                 servers.get(0), 0b1111, servers.get(1), 0b1110000, servers.get(2), 0b1110000000, servers.get(3), 0b11110000000001)));
@@ -58,7 +58,7 @@ class ShardBalanceTest {
     }
 
     @Test
-    void shardsOfAnEarlierCodingGo() {
+    void removesShardsOfEarlierEncoding() {
         List<EcServer> servers = List.of(server(0, "dc", "r"), server(1, "dc", "r"));
         ServerAddress old = servers.get(1).address();
         VolumeShards volume = new VolumeShards(
@@ -71,7 +71,7 @@ class ShardBalanceTest {
      * empty.
      */
     @Test
-    void onePlanIsEnough() {
+    void convergesInOnePlan() {
         SplittableRandom random = Seed.announced("ShardBalanceTest").random();
         for (int round = 0; round < 200; round++) {
             List<EcServer> empty = new ArrayList<>();
@@ -89,7 +89,7 @@ class ShardBalanceTest {
                 volumes.add(volume(id, shards));
             }
             EcCluster cluster = cluster(empty, volumes.toArray(VolumeShards[]::new));
-            Map<Integer, Map<ServerAddress, Integer>> after = afterwards(cluster);
+            Map<Integer, Map<ServerAddress, Integer>> after = applyPlan(cluster);
             after.forEach((id, shards) -> {
                 assertThat(shards.values().stream().mapToInt(Integer::bitCount).sum()).as("shards of volume " + id).isEqualTo(14);
                 assertThat(shards.values().stream().reduce(0, (one, more) -> one | more)).isEqualTo(ALL);
@@ -104,7 +104,7 @@ class ShardBalanceTest {
 
     /** New servers receive shards of existing volumes, even if those are already well spread. */
     @Test
-    void newServersTakeTheirPart() {
+    void newServersGetTheirShare() {
         List<EcServer> servers = new ArrayList<>();
         for (int i = 0; i < 20; i++) servers.add(server(i, "dc", "r"));
         List<VolumeShards> volumes = new ArrayList<>();
@@ -114,19 +114,19 @@ class ShardBalanceTest {
             volumes.add(volume(id, shards));
         }
         Map<ServerAddress, Integer> counts = new HashMap<>();
-        afterwards(cluster(servers, volumes.toArray(VolumeShards[]::new))).values()
+        applyPlan(cluster(servers, volumes.toArray(VolumeShards[]::new))).values()
                 .forEach(shards -> shards.keySet().forEach(server -> counts.merge(server, 1, Integer::sum)));
         assertThat(counts).hasSize(20).allSatisfy((server, shards) -> assertThat(shards).as(server.toString()).isEqualTo(7));
     }
 
     private static EcServer server(int number, String dataCenter, String rack) {
-        return new EcServer(new ServerAddress("10.0.0." + number, 8080, 18080), dataCenter, rack, 0, ROOM);
+        return new EcServer(new ServerAddress("10.0.0." + number, 8080, 18080), dataCenter, rack, 0, SHARD_SLOTS);
     }
 
     private static VolumeShards volume(int id, Map<EcServer, Integer> shards) {
-        Map<ServerAddress, Integer> places = new HashMap<>();
-        shards.forEach((server, bits) -> places.put(server.address(), bits));
-        return new VolumeShards(new VolumeId(id), CollectionName.DEFAULT, places);
+        Map<ServerAddress, Integer> locations = new HashMap<>();
+        shards.forEach((server, bits) -> locations.put(server.address(), bits));
+        return new VolumeShards(new VolumeId(id), CollectionName.DEFAULT, locations);
     }
 
     /**
@@ -135,19 +135,19 @@ class ShardBalanceTest {
      * @param servers servers without shards; the shards of the given volumes are added to their counts
      */
     private static EcCluster cluster(List<EcServer> servers, VolumeShards... volumes) {
-        Map<VolumeId, VolumeShards> coded = new TreeMap<>();
-        for (VolumeShards volume : volumes) coded.put(volume.id(), volume);
+        Map<VolumeId, VolumeShards> ecVolumes = new TreeMap<>();
+        for (VolumeShards volume : volumes) ecVolumes.put(volume.id(), volume);
         List<EcServer> counted = servers.stream().map(server -> {
-            int shards = coded.values().stream().mapToInt(volume -> Integer.bitCount(volume.on(server.address()))).sum();
-            return new EcServer(server.address(), server.dataCenter(), server.rack(), shards, ROOM - shards);
+            int shards = ecVolumes.values().stream().mapToInt(volume -> Integer.bitCount(volume.on(server.address()))).sum();
+            return new EcServer(server.address(), server.dataCenter(), server.rack(), shards, SHARD_SLOTS - shards);
         }).toList();
-        return new EcCluster(counted, Map.of(), coded);
+        return new EcCluster(counted, Map.of(), ecVolumes);
     }
 
     /** Returns the shards on each server, by volume, after executing the plan. */
-    private static Map<Integer, Map<ServerAddress, Integer>> afterwards(EcCluster cluster) {
+    private static Map<Integer, Map<ServerAddress, Integer>> applyPlan(EcCluster cluster) {
         Map<Integer, Map<ServerAddress, Integer>> after = new TreeMap<>();
-        cluster.coded().forEach((id, volume) -> after.put(id.bits(), new HashMap<>(volume.shards())));
+        cluster.ecVolumes().forEach((id, volume) -> after.put(id.bits(), new HashMap<>(volume.shards())));
         for (ShardBalance.Steps steps : ShardBalance.plan(cluster, _ -> true)) {
             Map<ServerAddress, Integer> shards = after.get(steps.volume().id().bits());
             steps.surplus().forEach((server, bits) -> shards.merge(server, ~bits, (one, keep) -> one & keep));

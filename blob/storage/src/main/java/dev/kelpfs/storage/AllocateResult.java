@@ -11,8 +11,8 @@ public sealed interface AllocateResult {
     record AlreadyMounted(Volume volume) implements AllocateResult {}
 
     /** A directory already has files for this volume id, and they cannot be opened. The reason is human-readable. */
-    record Taken(String reason) implements AllocateResult {}
+    record Conflict(String reason) implements AllocateResult {}
 
     /** No directory has space for the volume. The detail gives the reason for each directory. */
-    record NoRoom(String detail) implements AllocateResult {}
+    record NoSpace(String detail) implements AllocateResult {}
 }

@@ -8,7 +8,7 @@ import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.storage.ec.EcDirectory;
 import dev.kelpfs.storage.files.IncomingFiles;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.volume.Durability;
@@ -45,7 +45,7 @@ final class DataDirectory {
     static final String UUID_FILE = "vol_dir.uuid";
     private static final int MAX_UUID_BYTES = 4096;
     /** After a write runs out of space, 1% of the disk must be freed. */
-    private static final int ROOM_AFTER_FULL = 100;
+    private static final int FULL_RECOVERY_DIVISOR = 100;
 
     private final int diskId;
     private final DataDirectoryOptions options;
@@ -56,7 +56,7 @@ final class DataDirectory {
     private final DiskThreads threads;
     private final VolumeContext context;
     private final ConcurrentHashMap<VolumeId, Volume> volumes = new ConcurrentHashMap<>();
-    private final ConcurrentSkipListMap<VolumeName, String> refused =
+    private final ConcurrentSkipListMap<VolumeName, String> rejected =
             new ConcurrentSkipListMap<>(Comparator.comparing(VolumeName::toString));
     private volatile DiskSpace space;
     private volatile boolean low;
@@ -66,7 +66,7 @@ final class DataDirectory {
 
     private DataDirectory(
             int diskId, DataDirectoryOptions options, Path indexDirectory, StoreEnvironment environment,
-            DiskLock lock, String uuid, DiskThreads threads, Durability leastDurability, DiskSpace space) {
+            DiskLock lock, String uuid, DiskThreads threads, Durability minDurability, DiskSpace space) {
         this.diskId = diskId;
         this.options = options;
         this.indexDirectory = indexDirectory;
@@ -79,7 +79,7 @@ final class DataDirectory {
         // down startup.
         Random seeds = new Random(environment.random().nextLong());
         this.context = new VolumeContext(
-                disk, environment.clock(), environment.ticker(), threads, leastDurability, seeds, this::writeFoundNoRoom);
+                disk, environment.clock(), environment.ticker(), threads, minDurability, seeds, this::onOutOfSpace);
     }
 
     /** Locks the directory. {@link #loadNew} loads its volumes. */
@@ -90,13 +90,13 @@ final class DataDirectory {
         if (problem.isPresent()) throw new IOException(problem.get());
         Path indexDirectory = store.indexDirectory().orElse(options.path());
         disk.createDirectories(indexDirectory);
-        DiskLock lock = DirectoryLock.take(environment, options.path(), store.lockWait());
+        DiskLock lock = DirectoryLock.acquire(environment, options.path(), store.lockWait());
         try {
             IncomingFiles.removeLeftovers(disk, options.path());
             if (!indexDirectory.equals(options.path())) IncomingFiles.removeLeftovers(disk, indexDirectory);
             DiskThreads threads = new DiskThreads("disk-" + diskId, store.threadsPerDisk(), store.queuePerDisk());
             DataDirectory directory = new DataDirectory(diskId, options, indexDirectory, environment, lock,
-                    uuid(disk, options.path(), environment.random()), threads, store.leastDurability(),
+                    uuid(disk, options.path(), environment.random()), threads, store.minDurability(),
                     disk.space(options.path()));
             directory.checkSpace();
             return directory;
@@ -131,14 +131,14 @@ final class DataDirectory {
     void loadNew() throws IOException {
         SortedMap<VolumeId, VolumeName> names = new TreeMap<>();
         DirectoryScan found = scan();
-        for (VolumeName name : found.lone()) {
-            refuse(name, files(name).dat() + " has no index or info file; if it belongs to this server, rebuild its index with weed fix," + " otherwise move it elsewhere");
+        for (VolumeName name : found.dataOnly()) {
+            reject(name, files(name).dat() + " has no index or info file; if it belongs to this server, rebuild its index with weed fix," + " otherwise move it elsewhere");
         }
         for (VolumeName name : found.names()) {
-            if (found.coded().contains(name)) continue;
+            if (found.erasureCoded().contains(name)) continue;
             VolumeName taken = names.putIfAbsent(name.id(), name);
             if (taken != null) {
-                refuse(name, "the directory also contains " + taken + ", which has the same volume id; move one of them elsewhere");
+                reject(name, "the directory also contains " + taken + ", which has the same volume id; move one of them elsewhere");
             }
         }
         names.keySet().removeAll(volumes.keySet());
@@ -146,13 +146,13 @@ final class DataDirectory {
             try {
                 if (found.plain().contains(name.toString())) mounted(VolumeOpener.openPlain(context, files(name)));
                 else mount(name);
-            } catch (RefusedVolumeException refusal) {
-                refuse(name, String.valueOf(refusal.getMessage()));
+            } catch (VolumeRejectedException rejection) {
+                reject(name, String.valueOf(rejection.getMessage()));
             } catch (IOException failed) {
-                refuse(name, "failed to open: " + failed.getMessage());
+                reject(name, "failed to open: " + failed.getMessage());
             } catch (RuntimeException | Error unexpected) {
                 LOG.error("unexpected error opening volume {} in {}", name, options.path(), unexpected);
-                refuse(name, "failed to open: " + unexpected);
+                reject(name, "failed to open: " + unexpected);
             }
         });
     }
@@ -162,14 +162,14 @@ final class DataDirectory {
     }
 
     /** Returns the names of the volumes for which this directory has only shards. */
-    Set<VolumeName> coded() throws IOException {
-        return scan().coded();
+    Set<VolumeName> ecVolumes() throws IOException {
+        return scan().erasureCoded();
     }
 
     /** Records that a volume's files are present but not served, with the reason. */
-    void refuse(VolumeName name, String reason) {
+    void reject(VolumeName name, String reason) {
         LOG.error("not serving volume {} in {}: {}", name, options.path(), reason);
-        refused.put(name, name + ": " + reason);
+        rejected.put(name, name + ": " + reason);
     }
 
     /** Mounts a volume, or returns empty if it has no files here. */
@@ -193,7 +193,7 @@ final class DataDirectory {
     private void mounted(Volume volume) {
         if (low) volume.setDiskLow(true, lowReason());
         volumes.put(volume.id(), volume);
-        refused.remove(volume.files().name());
+        rejected.remove(volume.files().name());
     }
 
     /** Returns the view of this directory used by the EC shard store. */
@@ -212,7 +212,7 @@ final class DataDirectory {
      */
     Optional<String> conflictReason(VolumeName requested) throws IOException {
         DirectoryScan found = scan();
-        for (VolumeName name : found.lone()) {
+        for (VolumeName name : found.dataOnly()) {
             if (name.id().equals(requested.id())) return Optional.of(files(name).dat() + " already exists without an index or info file");
         }
         return found.names().stream()
@@ -222,8 +222,8 @@ final class DataDirectory {
     }
 
     /** Returns the ids of volumes that have files here but are not served. */
-    Set<VolumeId> refusedIds() {
-        return refused.keySet().stream().map(VolumeName::id).collect(Collectors.toSet());
+    Set<VolumeId> rejectedIds() {
+        return rejected.keySet().stream().map(VolumeName::id).collect(Collectors.toSet());
     }
 
     Optional<Volume> remove(VolumeId id) {
@@ -278,7 +278,7 @@ final class DataDirectory {
 
     private void applySpace() {
         boolean nowLow = options.minFreeSpace().isViolatedBy(space) || space.freeBytes() < fullBelowBytes
-                || (low && space.freeBytes() < options.minFreeSpace().enoughAgainBytes(space.totalBytes()));
+                || (low && space.freeBytes() < options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()));
         if (!nowLow) fullBelowBytes = 0;
         boolean hasChanged = nowLow != low;
         if (hasChanged) {
@@ -295,13 +295,13 @@ final class DataDirectory {
      * Handles an out-of-space write. Quotas, reserved blocks and other processes can fill a disk before the free space
      * minimum is reached.
      */
-    private void writeFoundNoRoom() {
+    private void onOutOfSpace() {
         if (low) return;
         try {
             threads.execute(() -> {
                 // Other processes may have filled the disk since the last check.
                 readSpace();
-                fullBelowBytes = space.freeBytes() + space.totalBytes() / ROOM_AFTER_FULL;
+                fullBelowBytes = space.freeBytes() + space.totalBytes() / FULL_RECOVERY_DIVISOR;
                 applySpace();
             });
         } catch (RejectedExecutionException busy) {
@@ -319,7 +319,7 @@ final class DataDirectory {
     }
 
     private String lowReason() {
-        return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free" + (fullBelowBytes > 0 ? " and a write ran out of space" : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at " + options.minFreeSpace().enoughAgainBytes(space.totalBytes()) + " bytes free");
+        return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free" + (fullBelowBytes > 0 ? " and a write ran out of space" : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at " + options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()) + " bytes free");
     }
 
     /** Refreshes the free space and returns the reason if a file of this size would leave too little. */
@@ -362,7 +362,7 @@ final class DataDirectory {
         int measured = low || options.maxVolumes() == 0 ? shardSlots : 0;
         return new DirectoryReport(diskId, options.path(), options.diskType(), uuid, options.tags(), volumes.size(),
                 Math.max(0, effectiveMaxVolumes(sizeLimitBytes, reserving) + measured - unreported), space, low,
-                        List.copyOf(refused.values()));
+                        List.copyOf(rejected.values()));
     }
 
     int diskId() {

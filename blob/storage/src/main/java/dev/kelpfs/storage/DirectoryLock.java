@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class DirectoryLock {
     public static final String FILE_NAME = ".kelp-volume.lock";
 
-    private static final long RETRY_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long RETRY_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
     private DirectoryLock() {}
 
@@ -24,7 +24,7 @@ public final class DirectoryLock {
      * @param wait the maximum time to wait
      * @throws LockHeldException if the lock is still held after that; includes the holder's description
      */
-    public static DiskLock take(StoreEnvironment environment, Path directory, Duration wait) throws IOException {
+    public static DiskLock acquire(StoreEnvironment environment, Path directory, Duration wait) throws IOException {
         Path file = directory.resolve(FILE_NAME);
         String owner = "process " + ProcessHandle.current().pid() + ", since " + environment.clock().instant();
         long start = environment.ticker().nanos();
@@ -34,7 +34,7 @@ public final class DirectoryLock {
             } catch (LockHeldException held) {
                 boolean interrupted = Thread.currentThread().isInterrupted();
                 if (interrupted || environment.ticker().since(start).compareTo(wait) >= 0) throw held;
-                LockSupport.parkNanos(RETRY_NANOS);
+                LockSupport.parkNanos(RETRY_INTERVAL_NANOS);
             }
         }
     }

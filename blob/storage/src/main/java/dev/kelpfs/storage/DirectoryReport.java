@@ -25,4 +25,4 @@ public record DirectoryReport(
         int effectiveMaxVolumes,
         DiskSpace space,
         boolean low,
-        List<String> refused) {}
+        List<String> rejected) {}

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param plain base names of volumes with exactly a data, an index and an info file in the same directory
  * @param erasureCoded volumes with shards and no data file
  */
-record DirectoryScan(List<VolumeName> names, List<VolumeName> lone, Set<String> plain, Set<VolumeName> coded) {
+record DirectoryScan(List<VolumeName> names, List<VolumeName> dataOnly, Set<String> plain, Set<VolumeName> erasureCoded) {
     private static final Pattern SHARD = Pattern.compile("\\.ec(x|[0-9]{2})");
     private static final Pattern SUFFIX = Pattern.compile("\\.(idx|vif|note|cpc|cpd|cpx|ecx|ec[0-9]{2})");
     private static final int SUPERBLOCK_BYTES = 8;
@@ -55,12 +55,12 @@ record DirectoryScan(List<VolumeName> names, List<VolumeName> lone, Set<String> 
         for (String base : List.copyOf(data)) {
             if (disk.size(dataDirectory.resolve(base + ".dat")) <= SUPERBLOCK_BYTES) data.remove(base);
         }
-        List<String> coded = suffixes.entrySet().stream()
+        List<String> erasureCoded = suffixes.entrySet().stream()
                 .filter(found -> !found.getValue().contains(".dat") && found.getValue().stream().anyMatch(SHARD.asMatchPredicate()))
                 .map(Map.Entry::getKey).toList();
         if (!indexDirectory.equals(dataDirectory)) suffixes.clear();
         suffixes.values().removeIf(found -> !found.equals(PLAIN));
-        return new DirectoryScan(parsed(bases), parsed(data), Set.copyOf(suffixes.keySet()), Set.copyOf(parsed(coded)));
+        return new DirectoryScan(parsed(bases), parsed(data), Set.copyOf(suffixes.keySet()), Set.copyOf(parsed(erasureCoded)));
     }
 
     private static List<VolumeName> parsed(Collection<String> bases) {

@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /** The directory chosen for a new volume, or the reason the volume cannot be created. */
 sealed interface DirectorySelection {
-    record In(DataDirectory directory) implements DirectorySelection {}
+    record Selected(DataDirectory directory) implements DirectorySelection {}
 
     /** Files with this volume id already exist. The reason is human-readable. */
-    record Taken(String reason) implements DirectorySelection {}
+    record Conflict(String reason) implements DirectorySelection {}
 
     /** No directory has space for the volume. The detail gives the reason for each directory. */
     record None(String detail) implements DirectorySelection {}
@@ -24,19 +24,19 @@ sealed interface DirectorySelection {
         List<DataDirectory> holders = new ArrayList<>();
         for (DataDirectory directory : directories) {
             Optional<String> taken = directory.conflictReason(name);
-            if (taken.isPresent()) return new Taken(taken.get());
+            if (taken.isPresent()) return new Conflict(taken.get());
             if (directory.find(name.id()).contains(name)) holders.add(directory);
         }
-        if (holders.size() > 1) return new Taken("multiple directories contain files of volume " + name + "; mount it or move the files elsewhere");
+        if (holders.size() > 1) return new Conflict("multiple directories contain files of volume " + name + "; mount it or move the files elsewhere");
         List<String> reasons = new ArrayList<>();
         return (holders.isEmpty() ? directories : holders).stream()
                 .filter(directory -> {
-                    Optional<String> refusal = refusalReason(directory, request.diskType(), 0, sizeLimitBytes, reserving);
-                    refusal.ifPresent(reason -> reasons.add(directory.options().path() + reason));
-                    return refusal.isEmpty();
+                    Optional<String> rejection = rejectionReason(directory, request.diskType(), 0, sizeLimitBytes, reserving);
+                    rejection.ifPresent(reason -> reasons.add(directory.options().path() + reason));
+                    return rejection.isEmpty();
                 })
                 .min(Comparator.comparingInt(directory -> directory.volumes().size()))
-                .<DirectorySelection>map(In::new)
+                .<DirectorySelection>map(Selected::new)
                 .orElseGet(() -> new None(String.join("; ", reasons)));
     }
 
@@ -45,7 +45,7 @@ sealed interface DirectorySelection {
      *
      * @param removedVolumes number of volumes being removed to make space for the new one
      */
-    static Optional<String> refusalReason(DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes,
+    static Optional<String> rejectionReason(DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes,
             boolean reserving) {
         DataDirectoryOptions options = directory.options();
         if (!options.diskType().equals(type)) {

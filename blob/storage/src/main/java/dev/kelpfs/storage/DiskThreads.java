@@ -48,8 +48,8 @@ final class DiskThreads implements Executor, AutoCloseable {
         int extraThreads = Math.min(threads, items.size() - 1);
         try {
             for (int i = 0; i < extraThreads; i++) pool.execute(shared::processItems);
-        } catch (RejectedExecutionException | OutOfMemoryError noMore) {
-            LOG.debug("no threads available for {} more tasks: {}", items.size(), noMore.getMessage());
+        } catch (RejectedExecutionException | OutOfMemoryError saturated) {
+            LOG.debug("no threads available for {} more tasks: {}", items.size(), saturated.getMessage());
         }
         shared.processItems();
         shared.await();

@@ -42,29 +42,29 @@ final class IncomingVolumes {
     }
 
     ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean reserving) throws IOException {
-        if (has(name.id())) return new ReceiveResult.Taken("this server is already receiving a copy of volume " + name.id());
+        if (has(name.id())) return new ReceiveResult.Conflict("this server is already receiving a copy of volume " + name.id());
         Optional<Volume> old = store.volume(name.id());
         for (DataDirectory directory : directories) {
             for (VolumeName found : directory.find(name.id())) {
                 if (old.isPresent() && found.equals(old.get().files().name())) continue;
                 Optional<String> remains = VolumeOpener.describeFiles(directory.disk(), directory.files(found));
                 if (remains.isEmpty()) continue;
-                return new ReceiveResult.Taken("this server has unserved files for volume " + found + ": " + remains.get());
+                return new ReceiveResult.Conflict("this server has unserved files for volume " + found + ": " + remains.get());
             }
         }
         List<String> reasons = new ArrayList<>();
         Optional<DataDirectory> chosen = directories.stream()
                 .filter(directory -> {
-                    Optional<String> refusal = refusalReason(directory, name.id(), type, bytes, sizeLimitBytes, reserving);
-                    refusal.ifPresent(reason -> reasons.add(directory.options().path() + reason));
-                    return refusal.isEmpty();
+                    Optional<String> rejection = rejectionReason(directory, name.id(), type, bytes, sizeLimitBytes, reserving);
+                    rejection.ifPresent(reason -> reasons.add(directory.options().path() + reason));
+                    return rejection.isEmpty();
                 })
                 // Prefer the directory that already has the volume, so that it is replaced atomically.
                 .min(Comparator.comparing((DataDirectory directory) -> !directory.volumes().containsKey(name.id()))
                         .thenComparingInt(directory -> directory.volumes().size()
                                 - directory.effectiveMaxVolumes(sizeLimitBytes, reserving)));
         if (chosen.isEmpty()) {
-            return new ReceiveResult.NoRoom("no space left for disk type " + type.readable() + " and " + bytes + " bytes: "
+            return new ReceiveResult.NoSpace("no space left for disk type " + type.readable() + " and " + bytes + " bytes: "
                     + String.join("; ", reasons));
         }
         IncomingFiles files = IncomingFiles.begin(chosen.get().disk(), chosen.get().files(name));
@@ -74,10 +74,10 @@ final class IncomingVolumes {
         return new ReceiveResult.Receiving(volume);
     }
 
-    private static Optional<String> refusalReason(
+    private static Optional<String> rejectionReason(
             DataDirectory directory, VolumeId id, DiskType type, long bytes, long sizeLimitBytes, boolean reserving) {
         boolean replaces = directory.volumes().containsKey(id);
-        return DirectorySelection.refusalReason(directory, type, replaces ? 1 : 0, sizeLimitBytes, reserving)
+        return DirectorySelection.rejectionReason(directory, type, replaces ? 1 : 0, sizeLimitBytes, reserving)
                 .or(() -> directory.lowSpaceReason(bytes));
     }
 

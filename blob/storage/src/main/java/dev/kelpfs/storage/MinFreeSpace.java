@@ -26,7 +26,7 @@ public record MinFreeSpace(double percent, long bytes) {
      * Returns the free bytes at which a low disk recovers: 10% above the minimum, but at most halfway between the
      * minimum and the disk's capacity. This hysteresis keeps volumes from flapping between read-only and writable.
      */
-    public long enoughAgainBytes(long totalBytes) {
+    public long recoveryThresholdBytes(long totalBytes) {
         long minimum = bytes > 0 ? bytes : (long) Math.ceil(totalBytes / 100.0 * percent);
         return minimum + Math.clamp((totalBytes - minimum) / 2, 0, minimum / 10);
     }

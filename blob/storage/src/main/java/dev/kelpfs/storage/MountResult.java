@@ -12,5 +12,5 @@ public sealed interface MountResult {
     record NotFound() implements MountResult {}
 
     /** The files exist but cannot be served because of their format or state. */
-    record Refused(String reason) implements MountResult {}
+    record Rejected(String reason) implements MountResult {}
 }

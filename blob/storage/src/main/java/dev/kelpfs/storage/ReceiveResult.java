@@ -6,8 +6,8 @@ public sealed interface ReceiveResult {
     record Receiving(IncomingVolume volume) implements ReceiveResult {}
 
     /** Unserved files with this id exist, or another copy of the volume is already being received. */
-    record Taken(String reason) implements ReceiveResult {}
+    record Conflict(String reason) implements ReceiveResult {}
 
     /** No directory has space for the volume. The detail gives the reason for each directory. */
-    record NoRoom(String detail) implements ReceiveResult {}
+    record NoSpace(String detail) implements ReceiveResult {}
 }

@@ -11,12 +11,12 @@ import dev.kelpfs.storage.ec.EcShardReport;
 import dev.kelpfs.storage.ec.EcStore;
 import dev.kelpfs.storage.ec.StripeLayout.BlockSizes;
 import dev.kelpfs.storage.files.IndexRelocation;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,10 +127,10 @@ public final class Store implements AutoCloseable {
             directory.volumes().forEach(serving::putIfAbsent);
         }
         unmounted.removeAll(serving.keySet());
-        Map<VolumeName, String> refused = shards.load();
+        Map<VolumeName, String> rejected = shards.load();
         for (DataDirectory directory : directories) {
-            for (VolumeName name : directory.coded()) {
-                if (refused.containsKey(name)) directory.refuse(name, refused.get(name));
+            for (VolumeName name : directory.ecVolumes()) {
+                if (rejected.containsKey(name)) directory.reject(name, rejected.get(name));
             }
         }
         log.info("mounted {} volumes from {} directories", serving.size(), directories.size());
@@ -194,11 +194,11 @@ public final class Store implements AutoCloseable {
     public synchronized AllocateResult allocate(NewVolume request) throws IOException {
         Volume mounted = serving.get(request.id());
         if (mounted != null) return new AllocateResult.AlreadyMounted(mounted);
-        if (incoming.has(request.id())) return new AllocateResult.Taken("a copy of this volume is being received from another server");
+        if (incoming.has(request.id())) return new AllocateResult.Conflict("a copy of this volume is being received from another server");
         return switch (DirectorySelection.of(directories, request, sizeLimitBytes, reserving)) {
-            case DirectorySelection.Taken(String reason) -> new AllocateResult.Taken(reason);
-            case DirectorySelection.None(String detail) -> new AllocateResult.NoRoom(detail);
-            case DirectorySelection.In(DataDirectory directory) -> create(directory, request);
+            case DirectorySelection.Conflict(String reason) -> new AllocateResult.Conflict(reason);
+            case DirectorySelection.None(String detail) -> new AllocateResult.NoSpace(detail);
+            case DirectorySelection.Selected(DataDirectory directory) -> create(directory, request);
         };
     }
 
@@ -209,8 +209,8 @@ public final class Store implements AutoCloseable {
             unmounted.remove(request.id());
             log.info("created {}", volume);
             return new AllocateResult.Allocated(volume);
-        } catch (RefusedVolumeException refusal) {
-            return new AllocateResult.Taken(String.valueOf(refusal.getMessage()));
+        } catch (VolumeRejectedException rejection) {
+            return new AllocateResult.Conflict(String.valueOf(rejection.getMessage()));
         }
     }
 
@@ -222,7 +222,7 @@ public final class Store implements AutoCloseable {
     public synchronized MountResult mount(VolumeId id) throws IOException {
         Volume mounted = serving.get(id);
         if (mounted != null) return new MountResult.AlreadyMounted(mounted);
-        if (incoming.has(id)) return new MountResult.Refused("a copy of this volume is being received from another server");
+        if (incoming.has(id)) return new MountResult.Rejected("a copy of this volume is being received from another server");
         for (DataDirectory directory : directories) {
             for (VolumeName name : directory.find(id)) {
                 try {
@@ -231,8 +231,8 @@ public final class Store implements AutoCloseable {
                     serving.put(id, volume.get());
                     unmounted.remove(id);
                     return new MountResult.Mounted(volume.get());
-                } catch (RefusedVolumeException refusal) {
-                    return new MountResult.Refused(String.valueOf(refusal.getMessage()));
+                } catch (VolumeRejectedException rejection) {
+                    return new MountResult.Rejected(String.valueOf(rejection.getMessage()));
                 }
             }
         }
@@ -345,7 +345,7 @@ public final class Store implements AutoCloseable {
             incoming.deleted(name -> name.id().equals(id));
             return new DeleteVolumeResult.NotFound();
         }
-        VolumeNumbers numbers = mounted.numbers();
+        VolumeStats numbers = mounted.numbers();
         long live = Math.max(0, numbers.files() - numbers.deleted());
         if (onlyEmpty && live > 0) return new DeleteVolumeResult.NotEmpty(live);
         incoming.deleted(name -> name.id().equals(id));
@@ -404,10 +404,10 @@ public final class Store implements AutoCloseable {
         long now = environment.clock().instant().getEpochSecond();
         List<VolumeId> deleted = new ArrayList<>();
         for (Volume volume : volumes()) {
-            Predicate<VolumeNumbers> over = numbers -> isExpired(volume, numbers, now)
+            Predicate<VolumeStats> hasExpired = numbers -> isExpired(volume, numbers, now)
                     && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
             // Checked again once writes are blocked, since a newly stored file postpones the expiry.
-            if (!over.test(volume.numbers()) || !volume.unmountIf(over)) continue;
+            if (!hasExpired.test(volume.numbers()) || !volume.unmountIf(hasExpired)) continue;
             log.info("{} has expired (TTL {})", volume, volume.ttl());
             delete(volume.id(), false);
             deleted.add(volume.id());
@@ -416,7 +416,7 @@ public final class Store implements AutoCloseable {
         return deleted;
     }
 
-    private boolean isExpired(Volume volume, VolumeNumbers numbers, long nowEpochSeconds) {
+    private boolean isExpired(Volume volume, VolumeStats numbers, long nowEpochSeconds) {
         return VolumeExpiry.isExpired(volume.ttl(), numbers, sizeLimitKnown ? sizeLimitBytes : 0, nowEpochSeconds);
     }
 
@@ -431,25 +431,25 @@ public final class Store implements AutoCloseable {
         for (Volume volume : serving.values()) {
             long key = volume.numbers().maxKey();
             if (Long.compareUnsigned(key, maxKey) > 0) maxKey = key;
-            boolean over = isExpired(volume, volume.numbers(), now);
-            if (!over && !volume.isQuarantined()) {
+            boolean hasExpired = isExpired(volume, volume.numbers(), now);
+            if (!hasExpired && !volume.isQuarantined()) {
                 announced.put(volume.id(), report(volume));
                 continue;
             }
-            (over ? expired : withheld).add(volume.id());
+            (hasExpired ? expired : withheld).add(volume.id());
             unreported.merge(directoryOf(volume), 1, Integer::sum);
         }
-        List<EcShardReport> coded = shards.report();
+        List<EcShardReport> ecReports = shards.report();
         List<DirectoryReport> disks = directories.stream()
                 .map(directory -> directory.report(
-                        sizeLimitBytes, reserving, unreported.getOrDefault(directory, 0), shardSlots(coded, directory.diskId()))).toList();
+                        sizeLimitBytes, reserving, unreported.getOrDefault(directory, 0), shardSlots(ecReports, directory.diskId()))).toList();
         Set<VolumeId> taken = new TreeSet<>();
-        for (DataDirectory directory : directories) taken.addAll(directory.refusedIds());
+        for (DataDirectory directory : directories) taken.addAll(directory.rejectedIds());
         taken.addAll(unmounted);
         taken.removeAll(serving.keySet());
-        List<VolumeId> gone = deleted.stream().filter(id -> !taken.contains(id) && !serving.containsKey(id)).toList();
+        List<VolumeId> deletedIds = deleted.stream().filter(id -> !taken.contains(id) && !serving.containsKey(id)).toList();
         return new StoreReport(
-                List.copyOf(announced.values()), expired, withheld, List.copyOf(taken), gone, disks, coded, maxKey);
+                List.copyOf(announced.values()), expired, withheld, List.copyOf(taken), deletedIds, disks, ecReports, maxKey);
     }
 
     /**
@@ -463,10 +463,10 @@ public final class Store implements AutoCloseable {
     /** Returns the report for one volume. */
     public VolumeReport report(Volume volume) {
         DataDirectory directory = directoryOf(volume);
-        VolumeNumbers numbers = volume.numbers();
+        VolumeStats numbers = volume.numbers();
         return new VolumeReport(volume.id(), volume.collection(), numbers.datBytes(), numbers.fileBytes(), numbers.files(),
                 numbers.deleted(), numbers.deletedBytes(), !volume.readOnly().isWritable(),
-                volume.readOnly().writeRefusal().orElse(""), volume.placement(), volume.version().number(), volume.ttl(),
+                volume.readOnly().writeRejection().orElse(""), volume.placement(), volume.version().number(), volume.ttl(),
                 numbers.revision(), numbers.modifiedEpochSeconds(), directory.options().diskType(), directory.diskId());
     }
 

@@ -21,7 +21,7 @@ public record StoreOptions(
         Optional<Path> indexDirectory,
         int threadsPerDisk,
         int queuePerDisk,
-        Durability leastDurability,
+        Durability minDurability,
         Duration lockWait) {
     public static final int DEFAULT_THREADS_PER_DISK = 32;
     public static final int DEFAULT_QUEUE_PER_DISK = 8192;

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage;
 
 import dev.kelpfs.core.Ttl;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 
 /**
  * Decides when a volume with a TTL has expired (docs/protocol/disk-format.md, TTL). A pure function of the volume's
@@ -18,13 +18,13 @@ final class VolumeExpiry {
     private VolumeExpiry() {}
 
     /** Returns whether all files in the volume have expired, in which case it is no longer announced. */
-    static boolean isExpired(Ttl ttl, VolumeNumbers numbers, long sizeLimitBytes, long nowEpochSeconds) {
+    static boolean isExpired(Ttl ttl, VolumeStats numbers, long sizeLimitBytes, long nowEpochSeconds) {
         if (ttl.isNone() || sizeLimitBytes == 0 || numbers.datBytes() <= SUPERBLOCK_BYTES) return false;
         return (nowEpochSeconds - numbers.storedEpochSeconds()) / 60 > ttl.minutes();
     }
 
     /** Returns whether an expired volume may be deleted. A grace period after expiry lets readers finish. */
-    static boolean isDeletable(Ttl ttl, VolumeNumbers numbers, long nowEpochSeconds) {
+    static boolean isDeletable(Ttl ttl, VolumeStats numbers, long nowEpochSeconds) {
         long delayMinutes = Math.min(ttl.minutes() / 10, MAX_DELAY_MINUTES);
         return nowEpochSeconds > numbers.storedEpochSeconds() + 60 * (ttl.minutes() + delayMinutes);
     }

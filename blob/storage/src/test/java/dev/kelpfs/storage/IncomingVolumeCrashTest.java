@@ -63,8 +63,8 @@ class IncomingVolumeCrashTest {
     private static MemoryDisk diskWith(long... keys) throws IOException {
         MemoryDisk disk = disk();
         try (Store store = open(disk)) {
-            NewVolume wanted = new NewVolume(ID, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
-            Volume volume = ((AllocateResult.Allocated) store.allocate(wanted)).volume();
+            NewVolume spec = new NewVolume(ID, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
+            Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             for (long key : keys) {
                 volume.append(NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {(byte) key})).build(),
                         Durability.POWER_LOSS);
@@ -105,7 +105,7 @@ class IncomingVolumeCrashTest {
         }
     }
 
-    private static void check(Disk left, TreeSet<Long> before, TreeSet<Long> after, boolean accepted, String what) throws IOException {
+    private static void check(Disk left, TreeSet<Long> before, TreeSet<Long> after, boolean accepted, String description) throws IOException {
         try (Store store = open(left)) {
             TreeSet<Long> found = new TreeSet<>();
             Optional<Volume> volume = store.volume(ID);
@@ -116,15 +116,15 @@ class IncomingVolumeCrashTest {
                     found.add(key);
                 }
             }
-            if (accepted) assertThat(found).as(what).isEqualTo(after);
-            else assertThat(found).as(what).isIn(before, after);
-            assertThat(left.list(DATA)).as(what).noneMatch(name -> name.contains(".cp") || name.equals(".kelp-incoming"));
+            if (accepted) assertThat(found).as(description).isEqualTo(after);
+            else assertThat(found).as(description).isIn(before, after);
+            assertThat(left.list(DATA)).as(description).noneMatch(name -> name.contains(".cp") || name.equals(".kelp-incoming"));
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aCrashLeavesTheOldCopyOrTheNewOne(boolean replaces) throws IOException {
+    void crashLeavesOldOrNewReplica(boolean replaces) throws IOException {
         Map<String, byte[]> copy = files(diskWith(2, 3));
         TreeSet<Long> before = new TreeSet<>(replaces ? List.of(1L) : List.of());
         TreeSet<Long> after = new TreeSet<>(List.of(2L, 3L));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class MinFreeSpaceTest {
     @Test
-    void isViolatedBelowTheMinimum() {
+    void isViolatedBelowMinimum() {
         MinFreeSpace tenth = new MinFreeSpace(10, 0);
         assertThat(tenth.isViolatedBy(new DiskSpace(1000, 100))).isFalse();
         assertThat(tenth.isViolatedBy(new DiskSpace(1000, 99))).isTrue();
@@ -19,16 +19,16 @@ class MinFreeSpaceTest {
     }
 
     @Test
-    void aDiskHasEnoughAgainWithATenthMore() {
-        assertThat(new MinFreeSpace(10, 0).enoughAgainBytes(1000)).isEqualTo(110);
-        assertThat(new MinFreeSpace(0, 200).enoughAgainBytes(1000)).isEqualTo(220);
-        assertThat(new MinFreeSpace(98, 0).enoughAgainBytes(1000)).as("threshold is reachable").isEqualTo(990);
-        assertThat(new MinFreeSpace(0, 2000).enoughAgainBytes(1000)).as("never").isEqualTo(2000);
-        assertThat(new MinFreeSpace(0, 0).enoughAgainBytes(1000)).isZero();
+    void recoversAtTenPercentAboveMinimum() {
+        assertThat(new MinFreeSpace(10, 0).recoveryThresholdBytes(1000)).isEqualTo(110);
+        assertThat(new MinFreeSpace(0, 200).recoveryThresholdBytes(1000)).isEqualTo(220);
+        assertThat(new MinFreeSpace(98, 0).recoveryThresholdBytes(1000)).as("threshold is reachable").isEqualTo(990);
+        assertThat(new MinFreeSpace(0, 2000).recoveryThresholdBytes(1000)).as("never").isEqualTo(2000);
+        assertThat(new MinFreeSpace(0, 0).recoveryThresholdBytes(1000)).isZero();
     }
 
     @Test
-    void isAShareOrASize() {
+    void acceptsPercentageOrSize() {
         for (double percent : new double[] {-1, 101, Double.NaN}) {
             assertThatThrownBy(() -> new MinFreeSpace(percent, 0)).isInstanceOf(IllegalArgumentException.class);
         }

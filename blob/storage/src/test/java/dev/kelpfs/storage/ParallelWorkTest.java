@@ -23,15 +23,15 @@ class ParallelWorkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void aDiskThatGetsNoThreadsDoesItsWorkAllTheSame(int good) {
-        try (DiskThreads threads = new DiskThreads(4, 4, new ThreadsWithoutMemory(good))) {
+    void completesWorkWhenThreadsCannotStart(int startableThreads) {
+        try (DiskThreads threads = new DiskThreads(4, 4, new LimitedThreadFactory(startableThreads))) {
             threads.forEach(ITEMS, done::add);
         }
         assertThat(done).containsExactlyInAnyOrderElementsOf(ITEMS);
     }
 
     @Test
-    void aFailureIsThrownAfterAllTasksHaveEnded() {
+    void throwsFailureAfterAllTasksFinish() {
         Thread caller = Thread.currentThread();
         CountDownLatch helping = new CountDownLatch(1);
         CountDownLatch thrown = new CountDownLatch(1);
@@ -64,8 +64,8 @@ class ParallelWorkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 20})
-    void everyDirectoryIsWorkedOnAndNoFailureIsLost(int good) {
-        Throwable caught = catchThrowable(() -> ParallelTasks.run(ITEMS, new ThreadsWithoutMemory(good), item -> {
+    void processesEveryDirectoryAndReportsAllFailures(int startableThreads) {
+        Throwable caught = catchThrowable(() -> ParallelTasks.run(ITEMS, new LimitedThreadFactory(startableThreads), item -> {
             done.add(item);
             if (item == 3) throw new IOException("3");
             if (item == 4) throw new IllegalStateException("4");

@@ -84,35 +84,35 @@ class StoreDirectoriesTest {
         return options(path, DiskType.HDD, 8);
     }
 
-    private static NewVolume wanted(int id, DiskType type) {
+    private static NewVolume spec(int id, DiskType type) {
         return new NewVolume(new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, type, 0);
     }
 
     /** A write can run out of space even though free space is above the minimum, for example with quotas. */
     @Test
-    void aDiskWithoutRoomForAWriteTakesNoMoreAndSaysSo() throws Exception {
+    void fullDiskRejectsWritesAndNotifies() throws Exception {
         Store store = open(options(ONE));
         Volume volume = allocate(store, 1, DiskType.HDD);
-        CountDownLatch told = new CountDownLatch(1);
-        store.onSpaceChange(told::countDown);
+        CountDownLatch reported = new CountDownLatch(1);
+        store.onSpaceChange(reported::countDown);
         NeedleDraft large = NeedleDraft.of(new NeedleKey(7), new Cookie(1)).data(ByteBuffer.wrap(new byte[2_000_000])).build();
         assertThat(volume.append(large, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.DiskFull.class);
-        assertThat(told.await(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(reported.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(volume.readOnly().isWritable()).isFalse();
         assertThat(store.report().directories().getFirst().low()).isTrue();
     }
 
     @Test
-    void aDiskThatAnotherProgramHasFilledIsWritableAgainAfterThat() throws Exception {
+    void diskIsWritableAgainAfterOtherProcessFreesSpace() throws Exception {
         Store store = open(options(ONE));
         Volume volume = allocate(store, 1, DiskType.HDD);
-        CountDownLatch told = new CountDownLatch(1);
-        store.onSpaceChange(told::countDown);
+        CountDownLatch reported = new CountDownLatch(1);
+        store.onSpaceChange(reported::countDown);
         try (DiskFile filler = disk.open(ONE.resolve("filler"), Open.CREATE)) {
             filler.write(ByteBuffer.allocate(900_000), 0);
             NeedleDraft large = NeedleDraft.of(new NeedleKey(7), new Cookie(1)).data(ByteBuffer.wrap(new byte[200_000])).build();
             assertThat(volume.append(large, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.DiskFull.class);
-            assertThat(told.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(reported.await(1, TimeUnit.MINUTES)).isTrue();
             filler.truncate(0);
         }
         store.checkSpace();
@@ -120,7 +120,7 @@ class StoreDirectoriesTest {
     }
 
     private static Volume allocate(Store store, int id, DiskType type) throws IOException {
-        AllocateResult result = store.allocate(wanted(id, type));
+        AllocateResult result = store.allocate(spec(id, type));
         assertThat(result).isInstanceOf(AllocateResult.Allocated.class);
         return ((AllocateResult.Allocated) result).volume();
     }
@@ -152,7 +152,7 @@ class StoreDirectoriesTest {
     }
 
     @Test
-    void duplicateVolumesAreServedFromTheFirstDirectoryAndDeletedInBoth() throws IOException {
+    void servesDuplicateFromFirstDirectoryAndDeletesBoth() throws IOException {
         volumeWith(ONE, 11);
         volumeWith(TWO, 22);
         Store store = open(options(TWO), options(ONE));
@@ -166,12 +166,12 @@ class StoreDirectoriesTest {
         store.close();
         store = open(options(ONE), options(TWO));
         assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("the other duplicate is served now").isTrue();
-        assertThat(store.allocate(wanted(1, DiskType.HDD))).isInstanceOf(AllocateResult.AlreadyMounted.class);
+        assertThat(store.allocate(spec(1, DiskType.HDD))).isInstanceOf(AllocateResult.AlreadyMounted.class);
 
         assertThat(store.unmount(ID)).isTrue();
         assertThat(store.volume(ID)).isEmpty();
         assertThat(store.report().directories()).allMatch(directory -> directory.volumes() == 0);
-        assertThat(store.allocate(wanted(1, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.Taken.class,
+        assertThat(store.allocate(spec(1, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.Conflict.class,
                 taken -> assertThat(taken.reason()).contains("multiple directories", "1"));
         assertThat(disk.exists(ONE.resolve("1.dat"))).isTrue();
         assertThat(disk.exists(TWO.resolve("1.dat"))).isTrue();
@@ -187,16 +187,16 @@ class StoreDirectoriesTest {
     }
 
     @Test
-    void aNewVolumeGoesToADirectoryOfItsDiskType() throws IOException {
+    void placesNewVolumeByDiskType() throws IOException {
         Store store = open(options(ONE, DiskType.HDD, 8), options(TWO, SSD, 2), options(THREE, SSD, 2));
         // The HDD directory is always the emptiest.
         for (int id = 1; id <= 4; id++) {
             Path expected = id % 2 == 1 ? TWO : THREE;
             assertThat(allocate(store, id, SSD).files().dataDirectory()).as("volume %d", id).isEqualTo(expected);
         }
-        assertThat(store.allocate(wanted(5, SSD))).isInstanceOfSatisfying(AllocateResult.NoRoom.class, none ->
+        assertThat(store.allocate(spec(5, SSD))).isInstanceOfSatisfying(AllocateResult.NoSpace.class, none ->
                 assertThat(none.detail()).contains("/one has disk type hdd, but ssd was requested", "/two is at its limit of 2", "/three is at its limit of 2"));
-        assertThat(store.allocate(wanted(5, NVME))).isInstanceOfSatisfying(AllocateResult.NoRoom.class, none ->
+        assertThat(store.allocate(spec(5, NVME))).isInstanceOfSatisfying(AllocateResult.NoSpace.class, none ->
                 assertThat(none.detail()).contains("/one has disk type hdd, but nvme was requested", "/two has disk type ssd, but nvme was requested"));
         assertThat(allocate(store, 5, DiskType.HDD).files().dataDirectory()).isEqualTo(ONE);
         assertThat(store.report().volumes()).extracting(VolumeReport::diskType)
@@ -204,7 +204,7 @@ class StoreDirectoriesTest {
     }
 
     @Test
-    void anIndexInTheDataDirectoryIsUsedDespiteASeparateIndexDirectory() throws IOException {
+    void prefersExistingIndexInDataDirectory() throws IOException {
         volumeWith(ONE, 11);
         byte[] before = bytes(ONE.resolve("1.idx"));
         Store store = open(disk, Optional.of(INDEX), options(ONE));
@@ -233,7 +233,7 @@ class StoreDirectoriesTest {
     }
 
     @Test
-    void aLostInfoFileIsWrittenAgainWhereverTheIndexLies() throws IOException {
+    void recreatesInfoFileRegardlessOfIndexLocation() throws IOException {
         for (Optional<Path> index : List.of(Optional.<Path>empty(), Optional.of(INDEX))) {
             Path directory = index.isPresent() ? TWO : ONE;
             Store store = open(disk, index, options(directory));
@@ -242,7 +242,7 @@ class StoreDirectoriesTest {
             byte[] vif = bytes(directory.resolve("1.vif"));
             disk.delete(directory.resolve("1.vif"));
             store = open(disk, index, options(directory));
-            assertThat(store.report().directories().getFirst().refused()).isEmpty();
+            assertThat(store.report().directories().getFirst().rejected()).isEmpty();
             assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("%s", index).isTrue();
             assertThat(bytes(directory.resolve("1.vif"))).as("%s", index).isEqualTo(vif);
             store.close();
@@ -250,14 +250,14 @@ class StoreDirectoriesTest {
     }
 
     @Test
-    void aDataFileThatMayNotBeWrittenIsServedForReading() throws IOException {
+    void servesUnwritableDataFileReadOnly() throws IOException {
         volumeWith(ONE, 11);
         byte[] dat = bytes(ONE.resolve("1.dat"));
         byte[] idx = bytes(ONE.resolve("1.idx"));
-        for (boolean told : new boolean[] {true, false}) {
-            Store store = open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), told), Optional.empty(), options(ONE));
+        for (boolean reported : new boolean[] {true, false}) {
+            Store store = open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), reported), Optional.empty(), options(ONE));
             Volume volume = store.volume(ID).orElseThrow();
-            String reason = volume.readOnly().writeRefusal().orElseThrow();
+            String reason = volume.readOnly().writeRejection().orElseThrow();
             assertThat(reason).contains("/one/1.dat is not writable by this process");
             assertThat(holds(volume, 11)).isTrue();
             assertThat(append(volume, 22)).isEqualTo(new AppendResult.ReadOnly(reason));
@@ -275,7 +275,7 @@ class StoreDirectoriesTest {
         disk.delete(ONE.resolve("1.idx"));
         Store store = open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), true), Optional.empty(), options(ONE));
         assertThat(store.volumes()).isEmpty();
-        assertThat(store.report().directories().getFirst().refused()).singleElement().asString()
+        assertThat(store.report().directories().getFirst().rejected()).singleElement().asString()
                 .contains("/one/1.idx is missing", "make it writable");
         store.close();
         store = open(options(ONE));
@@ -284,7 +284,7 @@ class StoreDirectoriesTest {
     }
 
     @Test
-    void belowTheMinimumOfFreeSpaceWritesAreRefusedAndDeletionsAreNot() throws IOException {
+    void rejectsWritesButAllowsDeletesBelowMinFreeSpace() throws IOException {
         DataDirectoryOptions options = new DataDirectoryOptions(ONE, DiskType.HDD, 8, new MinFreeSpace(0, 100_000), List.of());
         Store store = open(options);
         Volume volume = allocate(store, 1, DiskType.HDD);
@@ -292,15 +292,15 @@ class StoreDirectoriesTest {
         try (DiskFile filler = disk.open(ONE.resolve("filler"), Open.CREATE)) {
             filler.write(ByteBuffer.allocate(950_000), 0);
             store.checkSpace();
-            AppendResult refused = append(volume, 22);
-            assertThat(refused).isInstanceOfSatisfying(AppendResult.ReadOnly.class, why ->
+            AppendResult rejected = append(volume, 22);
+            assertThat(rejected).isInstanceOfSatisfying(AppendResult.ReadOnly.class, why ->
                     assertThat(why.reason()).contains("/one", "bytes free", "minimum of 100000 bytes"));
-            assertThat(append(volume, 11)).as("overwrites are rejected too").isEqualTo(refused);
+            assertThat(append(volume, 11)).as("overwrites are rejected too").isEqualTo(rejected);
             assertThat(holds(volume, 22)).isFalse();
             assertThat(holds(volume, 11)).isTrue();
             assertThat(store.report().volumes().getFirst().readOnly()).isTrue();
             assertThat(delete(volume, 11)).isInstanceOf(DeleteResult.Deleted.class);
-            assertThat(store.allocate(wanted(2, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.NoRoom.class,
+            assertThat(store.allocate(spec(2, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.NoSpace.class,
                     none -> assertThat(none.detail()).contains("/one fell below its minimum free space of 100000 bytes"));
             store.close();
 

@@ -76,12 +76,12 @@ class StoreTest {
         return new DataDirectoryOptions(path, DiskType.HDD, max, MinFreeSpace.DEFAULT, List.of());
     }
 
-    private static NewVolume wanted(int id, String collection, Ttl ttl) {
+    private static NewVolume spec(int id, String collection, Ttl ttl) {
         return new NewVolume(new VolumeId(id), new CollectionName(collection), ReplicaPlacement.SINGLE, ttl, DiskType.HDD, 0);
     }
 
     private Volume allocate(int id) throws IOException {
-        return ((AllocateResult.Allocated) store.allocate(wanted(id, "", Ttl.NONE))).volume();
+        return ((AllocateResult.Allocated) store.allocate(spec(id, "", Ttl.NONE))).volume();
     }
 
     private static void put(Volume volume, long key) throws IOException {
@@ -99,33 +99,33 @@ class StoreTest {
     }
 
     @Test
-    void newVolumesGoToTheDirectoryWithTheFewest() throws Exception {
+    void placesNewVolumeInDirectoryWithFewestVolumes() throws Exception {
         for (int id = 1; id <= 6; id++) {
             Path expected = id % 2 == 1 ? ONE : TWO;
             assertThat(allocate(id).files().dataDirectory()).isEqualTo(expected);
         }
-        assertThat(store.allocate(wanted(7, "", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.NoRoom.class,
-                refusal -> assertThat(refusal.detail()).contains("/one is at its limit of 3").contains("/two is at its limit of 3"));
-        assertThat(store.allocate(wanted(3, "x", Ttl.NONE))).isInstanceOf(AllocateResult.AlreadyMounted.class);
+        assertThat(store.allocate(spec(7, "", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.NoSpace.class,
+                rejection -> assertThat(rejection.detail()).contains("/one is at its limit of 3").contains("/two is at its limit of 3"));
+        assertThat(store.allocate(spec(3, "x", Ttl.NONE))).isInstanceOf(AllocateResult.AlreadyMounted.class);
         NewVolume onSsd = new NewVolume(new VolumeId(9), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE,
                 new DiskType("ssd"), 0);
-        assertThat(store.allocate(onSsd)).isInstanceOfSatisfying(AllocateResult.NoRoom.class,
-                refusal -> assertThat(refusal.detail()).contains("disk type hdd, but ssd was requested"));
+        assertThat(store.allocate(onSsd)).isInstanceOfSatisfying(AllocateResult.NoSpace.class,
+                rejection -> assertThat(rejection.detail()).contains("disk type hdd, but ssd was requested"));
     }
 
     @Test
-    void aNewVolumeHasTheSpaceThatWasAskedFor() throws Exception {
+    void preallocatesRequestedSpace() throws Exception {
         long free = disk.space(ONE).freeBytes();
-        NewVolume wanted = new NewVolume(
+        NewVolume spec = new NewVolume(
                 new VolumeId(1), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 100_000);
-        assertThat(store.allocate(wanted)).isInstanceOf(AllocateResult.Allocated.class);
+        assertThat(store.allocate(spec)).isInstanceOf(AllocateResult.Allocated.class);
         assertThat(free - disk.space(ONE).freeBytes()).isGreaterThanOrEqualTo(100_000);
     }
 
     @Test
-    void aRestartFindsEverything() throws Exception {
+    void restartLoadsAllVolumes() throws Exception {
         put(allocate(1), 11);
-        store.allocate(wanted(2, "my_pics", Ttl.parse("3d")));
+        store.allocate(spec(2, "my_pics", Ttl.parse("3d")));
         StoreReport before = store.report();
         store.close();
         store = open(options(ONE, 3), options(TWO, 3));
@@ -149,14 +149,14 @@ class StoreTest {
     }
 
     @Test
-    void aDirectoryCanBeOpenedOnce() {
+    void directoryCannotBeOpenedTwice() {
         assertThatThrownBy(() -> open(options(ONE, 3))).isInstanceOf(LockHeldException.class)
                 .hasMessageContaining("process " + ProcessHandle.current().pid());
         assertThatThrownBy(() -> open(options(Path.of("/none"), 3))).hasMessageContaining("/none").hasMessageContaining("create");
     }
 
     @Test
-    void aStartWaitsForAnotherServerThatIsStopping() throws Exception {
+    void startupWaitsForStoppingServer() throws Exception {
         Thread stopping = Thread.ofPlatform().start(() -> {
             try {
                 store.close();
@@ -164,9 +164,9 @@ class StoreTest {
                 throw new IllegalStateException(failed);
             }
         });
-        StoreOptions patient = new StoreOptions(
+        StoreOptions withLockTimeout = new StoreOptions(
                 List.of(options(ONE, 3)), Optional.empty(), 4, 1024, Durability.PROCESS_DEATH, Duration.ofSeconds(60));
-        store = Store.open(patient, environment);
+        store = Store.open(withLockTimeout, environment);
         stopping.join();
     }
 
@@ -190,16 +190,16 @@ class StoreTest {
     }
 
     @Test
-    void collectionsAreDeletedAsAWhole() throws Exception {
-        store.allocate(wanted(1, "a", Ttl.NONE));
-        store.allocate(wanted(2, "b", Ttl.NONE));
-        store.allocate(wanted(3, "a", Ttl.NONE));
+    void deletesEntireCollection() throws Exception {
+        store.allocate(spec(1, "a", Ttl.NONE));
+        store.allocate(spec(2, "b", Ttl.NONE));
+        store.allocate(spec(3, "a", Ttl.NONE));
         assertThat(store.deleteCollection(new CollectionName("a"))).containsExactlyInAnyOrder(new VolumeId(1), new VolumeId(3));
         assertThat(store.volumes()).extracting(Volume::id).containsExactly(new VolumeId(2));
     }
 
     @Test
-    void damagedVolumesAreReportedAndTheOthersServed() throws Exception {
+    void reportsCorruptVolumesAndServesOthers() throws Exception {
         allocate(1);
         store.close();
         touch(ONE.resolve("5.vif"), "{\"ecShardConfig\":{\"dataShards\":10}}");
@@ -212,7 +212,7 @@ class StoreTest {
         touch(ONE.resolve("notes_x.idx"), "");
         store = open(options(ONE, 3), options(TWO, 3));
         assertThat(store.volumes()).extracting(Volume::id).containsExactly(new VolumeId(1));
-        assertThat(store.report().directories().getFirst().refused()).satisfiesExactlyInAnyOrder(
+        assertThat(store.report().directories().getFirst().rejected()).satisfiesExactlyInAnyOrder(
                 text -> assertThat(text).startsWith("5: ").contains("erasure-coded"),
                 text -> assertThat(text).startsWith("8: ").contains("erasure-coded"),
                 text -> assertThat(text).startsWith("9: ").contains("remote tier"),
@@ -240,8 +240,8 @@ class StoreTest {
         Map<Path, byte[]> before = disk.snapshot();
         store = open(options(ONE, 30), options(TWO, 30));
         for (int id = 1; id <= 9; id++) {
-            assertThat(store.allocate(wanted(id, "", Ttl.NONE))).as("volume %d", id)
-                    .isInstanceOfSatisfying(AllocateResult.Taken.class, taken -> assertThat(taken.reason()).contains("/"));
+            assertThat(store.allocate(spec(id, "", Ttl.NONE))).as("volume %d", id)
+                    .isInstanceOfSatisfying(AllocateResult.Conflict.class, taken -> assertThat(taken.reason()).contains("/"));
         }
         assertThat(store.report().taken()).extracting(VolumeId::bits).contains(1, 2, 3, 4, 6, 7, 8);
         assertThat(store.volumes()).isEmpty();
@@ -256,20 +256,20 @@ class StoreTest {
     void idsOfUnmountedVolumesAreNotReused() throws Exception {
         put(allocate(1), 11);
         store.unmount(new VolumeId(1));
-        assertThat(store.allocate(wanted(1, "pics", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.Taken.class,
+        assertThat(store.allocate(spec(1, "pics", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.Conflict.class,
                 taken -> assertThat(taken.reason()).contains("/one").contains("mount"));
         assertThat(allocate(1).find(new NeedleKey(11))).isInstanceOf(FindResult.Hit.class);
         store.unmount(new VolumeId(1));
         allocate(2);
         store.delete(new VolumeId(2), false);
-        store.allocate(wanted(3, "", Ttl.NONE));
-        store.allocate(wanted(4, "", Ttl.NONE));
-        store.allocate(wanted(5, "", Ttl.NONE));
+        store.allocate(spec(3, "", Ttl.NONE));
+        store.allocate(spec(4, "", Ttl.NONE));
+        store.allocate(spec(5, "", Ttl.NONE));
         assertThat(allocate(1).files().dataDirectory()).isEqualTo(ONE);
     }
 
     @Test
-    void damageOfOneVolumeDoesNotAffectOthers() throws Exception {
+    void corruptionInOneVolumeDoesNotAffectOthers() throws Exception {
         put(allocate(1), 11);
         allocate(2);
         put(allocate(3), 33);
@@ -303,15 +303,15 @@ class StoreTest {
     }
 
     @Test
-    void aFullDiskAllowsOnlyDeletions() throws Exception {
+    void fullDiskAllowsOnlyDeletes() throws Exception {
         Volume volume = allocate(1);
         put(volume, 1);
         try (DiskFile filler = disk.open(ONE.resolve("filler"), Open.CREATE)) {
             filler.write(ByteBuffer.allocate(995_000), 0);
             store.checkSpace();
             assertThat(volume.readOnly().has(ReadOnlyCause.DISK_LOW)).isTrue();
-            assertThat(volume.readOnly().deleteRefusal()).isEmpty();
-            assertThat(store.allocate(wanted(2, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoRoom.class);
+            assertThat(volume.readOnly().deleteRejection()).isEmpty();
+            assertThat(store.allocate(spec(2, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoSpace.class);
             assertThat(store.report().directories().getFirst().effectiveMaxVolumes()).isEqualTo(1);
             filler.truncate(0);
         }
@@ -320,18 +320,18 @@ class StoreTest {
     }
 
     @Test
-    void anAutomaticLimitFollowsTheFreeSpace() throws Exception {
+    void automaticLimitTracksFreeSpace() throws Exception {
         store.close();
         store = open(options(ONE, 0));
         store.volumeSizeLimit(100_000, false);
         assertThat(store.report().directories().getFirst().effectiveMaxVolumes()).isEqualTo(9);
         for (int id = 1; id <= 9; id++) allocate(id);
-        assertThat(store.allocate(wanted(10, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoRoom.class);
+        assertThat(store.allocate(spec(10, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoSpace.class);
     }
 
     @Test
     void volumesExpire() throws Exception {
-        Volume volume = ((AllocateResult.Allocated) store.allocate(wanted(1, "", Ttl.parse("30m")))).volume();
+        Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1, "", Ttl.parse("30m")))).volume();
         put(volume, 1);
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(32)));
         assertThat(store.report().volumes()).hasSize(1); // The master has not announced a size limit yet.
@@ -345,10 +345,10 @@ class StoreTest {
     }
 
     @Test
-    void theTtlOfAVolumeStartsWithItsLastWrite() throws Exception {
+    void volumeTtlStartsAtLastWrite() throws Exception {
         store.volumeSizeLimit(1_000_000, false);
-        Volume old = ((AllocateResult.Allocated) store.allocate(wanted(1, "", Ttl.parse("30m")))).volume();
-        Volume future = ((AllocateResult.Allocated) store.allocate(wanted(2, "", Ttl.parse("30m")))).volume();
+        Volume old = ((AllocateResult.Allocated) store.allocate(spec(1, "", Ttl.parse("30m")))).volume();
+        Volume future = ((AllocateResult.Allocated) store.allocate(spec(2, "", Ttl.parse("30m")))).volume();
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(60)));
         put(old, 1, 1_000_000_000);
         put(future, 1, 4_000_000_000L);
@@ -358,9 +358,9 @@ class StoreTest {
     }
 
     @Test
-    void aDeletionDoesNotMakeAVolumeLiveLonger() throws Exception {
+    void deleteDoesNotExtendVolumeTtl() throws Exception {
         store.volumeSizeLimit(1_000_000, false);
-        Volume volume = ((AllocateResult.Allocated) store.allocate(wanted(1, "", Ttl.parse("30m")))).volume();
+        Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1, "", Ttl.parse("30m")))).volume();
         put(volume, 1);
         put(volume, 2);
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(25)));
@@ -374,9 +374,9 @@ class StoreTest {
     }
 
     @Test
-    void anExpiredVolumeUsesItsSlotUntilItIsDeleted() throws Exception {
+    void expiredVolumeOccupiesSlotUntilDeleted() throws Exception {
         store.volumeSizeLimit(1_000_000, false);
-        put(((AllocateResult.Allocated) store.allocate(wanted(1, "", Ttl.parse("30m")))).volume(), 1);
+        put(((AllocateResult.Allocated) store.allocate(spec(1, "", Ttl.parse("30m")))).volume(), 1);
         assertThat(maxVolumes()).isEqualTo(6);
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(32)));
         assertThat(maxVolumes()).isEqualTo(5);
@@ -390,7 +390,7 @@ class StoreTest {
     }
 
     @Test
-    void theConditionOfAnUnmountSeesAllWrites() throws Exception {
+    void unmountConditionSeesAllWrites() throws Exception {
         Volume volume = allocate(1);
         try (ExecutorService writer = Executors.newSingleThreadExecutor()) {
             Future<Integer> stored = writer.submit(() -> {
@@ -414,7 +414,7 @@ class StoreTest {
     }
 
     @Test
-    void anInterruptedVacuumIsUndoneOrFinished() throws Exception {
+    void rollsBackOrCompletesInterruptedVacuum() throws Exception {
         put(allocate(1), 11);
         allocate(2);
         put(allocate(3), 33);
@@ -430,7 +430,7 @@ class StoreTest {
     }
 
     @Test
-    void anUnfinishedCopyIsRemoved() throws Exception {
+    void removesIncompleteCopy() throws Exception {
         put(allocate(1), 11);
         store.close();
         touch(ONE.resolve("1.note"), "copying from elsewhere");
@@ -440,7 +440,7 @@ class StoreTest {
     }
 
     @Test
-    void aSeparateIndexDirectoryIsUsed() throws Exception {
+    void usesSeparateIndexDirectory() throws Exception {
         store.close();
         StoreOptions options = new StoreOptions(
                 List.of(options(ONE, 3)), Optional.of(Path.of("/index")), 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /** A disk on which one file is read-only. */
 final class UnwritableFileDisk extends ForwardingDisk {
     private final Path unwritable;
-    private final boolean modeSaysSo;
+    private final boolean readOnlyMode;
 
     /**
      * Creates the disk.
@@ -18,20 +18,20 @@ final class UnwritableFileDisk extends ForwardingDisk {
      * @param readOnlyMode true if the file's mode is read-only but opening it succeeds, as for a privileged process;
      *     false if the mode is writable but opening it fails, as on some network file systems
      */
-    UnwritableFileDisk(Disk delegate, Path unwritable, boolean modeSaysSo) {
+    UnwritableFileDisk(Disk delegate, Path unwritable, boolean readOnlyMode) {
         super(delegate);
         this.unwritable = unwritable;
-        this.modeSaysSo = modeSaysSo;
+        this.readOnlyMode = readOnlyMode;
     }
 
     @Override
     public DiskFile open(Path path, Open mode) throws IOException {
-        if (!modeSaysSo && path.equals(unwritable) && mode != Open.READ) throw new AccessDeniedException(path.toString());
+        if (!readOnlyMode && path.equals(unwritable) && mode != Open.READ) throw new AccessDeniedException(path.toString());
         return super.open(path, mode);
     }
 
     @Override
     public boolean isWritable(Path path) {
-        return !(modeSaysSo && path.equals(unwritable)) && super.isWritable(path);
+        return !(readOnlyMode && path.equals(unwritable)) && super.isWritable(path);
     }
 }

@@ -56,7 +56,7 @@ class VanishedDataTest {
                 List.of(directory), elsewhere, 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO), environment);
     }
 
-    private static NewVolume wanted(int id) {
+    private static NewVolume spec(int id) {
         return new NewVolume(new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE,
                 DiskType.HDD, 0);
     }
@@ -66,7 +66,7 @@ class VanishedDataTest {
                 Durability.PROCESS_DEATH);
     }
 
-    private byte[] take(Path path) throws IOException {
+    private byte[] readAndDelete(Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer all = ByteBuffer.allocate((int) file.size());
             while (all.hasRemaining() && file.read(all, all.position()) > 0) { }
@@ -76,11 +76,11 @@ class VanishedDataTest {
     }
 
     @Test
-    void aVanishedDataFileMakesTheVolumeReadOnly() throws Exception {
+    void missingDataFileMakesVolumeReadOnly() throws Exception {
         disk.createDirectories(DATA);
         try (Store store = open()) {
-            Volume volume = ((AllocateResult.Allocated) store.allocate(wanted(1))).volume();
-            Volume other = ((AllocateResult.Allocated) store.allocate(wanted(2))).volume();
+            Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1))).volume();
+            Volume other = ((AllocateResult.Allocated) store.allocate(spec(2))).volume();
             put(volume, 1);
             store.checkPresence();
             assertThat(store.report().withheld()).isEmpty();
@@ -90,13 +90,13 @@ class VanishedDataTest {
             assertThat(store.report().volumes()).extracting(VolumeReport::id).containsExactly(other.id());
             assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.VANISHED);
             assertThat(put(volume, 2)).isInstanceOfSatisfying(AppendResult.ReadOnly.class,
-                    refusal -> assertThat(refusal.reason()).contains("/one/1.dat has disappeared", "restart the server"));
+                    rejection -> assertThat(rejection.reason()).contains("/one/1.dat has disappeared", "restart the server"));
             assertThat(new Vacuum(() -> 0, _ -> {}).compact(volume, CompactOptions.DEFAULT, _ -> {}))
-                    .isInstanceOf(CompactResult.Refused.class);
+                    .isInstanceOf(CompactResult.Rejected.class);
             assertThat(put(other, 2)).isInstanceOf(AppendResult.Stored.class);
             // No file is created in its place.
             assertThat(disk.list(DATA)).contains("1.idx", "1.vif").doesNotContain("1.dat", "1.cpd", "1.note");
-            assertThat(store.allocate(wanted(1))).isInstanceOf(AllocateResult.AlreadyMounted.class);
+            assertThat(store.allocate(spec(1))).isInstanceOf(AllocateResult.AlreadyMounted.class);
         }
     }
 
@@ -105,20 +105,20 @@ class VanishedDataTest {
      * unlinked file.
      */
     @Test
-    void aDataFileWithAnotherInItsPlaceTakesNoWrites() throws Exception {
+    void replacedDataFileRejectsWrites() throws Exception {
         disk.createDirectories(DATA);
         try (Store store = open()) {
-            Volume volume = ((AllocateResult.Allocated) store.allocate(wanted(1))).volume();
+            Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1))).volume();
             put(volume, 1);
             assertThat(store.checkPresence()).isFalse();
-            byte[] dat = take(DATA.resolve("1.dat"));
+            byte[] dat = readAndDelete(DATA.resolve("1.dat"));
             try (DiskFile back = disk.open(DATA.resolve("1.dat"), Open.CREATE_NEW)) {
                 back.write(ByteBuffer.wrap(dat), 0);
             }
             store.checkPresence();
             assertThat(store.checkPresence()).isTrue();
             assertThat(put(volume, 2)).isInstanceOfSatisfying(AppendResult.ReadOnly.class,
-                    refusal -> assertThat(refusal.reason()).contains("was replaced while in use"));
+                    rejection -> assertThat(rejection.reason()).contains("was replaced while in use"));
         }
     }
 
@@ -127,10 +127,10 @@ class VanishedDataTest {
      * replicas.
      */
     @Test
-    void theReplicationSurvivesTheLossOfTheInfoFile() throws Exception {
+    void replicationSurvivesLossOfInfoFile() throws Exception {
         disk.createDirectories(DATA);
         try (Store store = open()) {
-            put(((AllocateResult.Allocated) store.allocate(wanted(1))).volume(), 1);
+            put(((AllocateResult.Allocated) store.allocate(spec(1))).volume(), 1);
             assertThat(store.configure(ID, ReplicaPlacement.parse("001"))).isTrue();
         }
         disk.delete(DATA.resolve("1.vif"));
@@ -140,10 +140,10 @@ class VanishedDataTest {
     }
 
     @Test
-    void aVacuumIsNoReplacement() throws Exception {
+    void vacuumDoesNotCountAsReplacement() throws Exception {
         disk.createDirectories(DATA);
         try (Store store = open()) {
-            Volume volume = ((AllocateResult.Allocated) store.allocate(wanted(1))).volume();
+            Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1))).volume();
             put(volume, 1);
             store.checkPresence();
             Vacuum vacuum = new Vacuum(() -> 0, _ -> {});
@@ -156,21 +156,21 @@ class VanishedDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/one", "/index"})
-    void aStartRefusesItAndMakesNothingAnew(String indexDirectory) throws Exception {
+    void startupRejectsVolumeAndRecreatesNothing(String indexDirectory) throws Exception {
         index = Path.of(indexDirectory);
         disk.createDirectories(DATA);
         try (Store store = open()) {
-            put(((AllocateResult.Allocated) store.allocate(wanted(1))).volume(), 1);
+            put(((AllocateResult.Allocated) store.allocate(spec(1))).volume(), 1);
         }
-        byte[] dat = take(DATA.resolve("1.dat"));
+        byte[] dat = readAndDelete(DATA.resolve("1.dat"));
         List<String> data = disk.list(DATA);
         List<String> rows = disk.list(index);
         try (Store store = open()) {
             assertThat(store.volume(ID)).isEmpty();
-            assertThat(store.report().directories().getFirst().refused()).singleElement().asString()
+            assertThat(store.report().directories().getFirst().rejected()).singleElement().asString()
                     .contains("1.idx is not empty, but /one/1.dat is missing", "mount its disk or restore it");
             assertThat(store.report().taken()).containsExactly(ID);
-            assertThat(store.allocate(wanted(1))).isInstanceOf(AllocateResult.Taken.class);
+            assertThat(store.allocate(spec(1))).isInstanceOf(AllocateResult.Conflict.class);
             assertThat(disk.list(DATA)).isEqualTo(data);
             assertThat(disk.list(index)).isEqualTo(rows);
         }

@@ -14,18 +14,18 @@ import org.slf4j.LoggerFactory;
 final class Deregistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Deregistration.class);
 
-    private static final Duration QUIET = Duration.ofSeconds(2);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final MasterConnection master;
-    private final Duration pause;
+    private final Duration drainTimeout;
     private final LongSupplier requests;
     private final Ticker ticker;
-    private final AtomicBoolean left = new AtomicBoolean();
+    private final AtomicBoolean deregistered = new AtomicBoolean();
     /** Whether a master was connected when the server deregistered. */
     private volatile boolean wasRegistered;
     /** When the server deregistered. Other servers in the process may have stopped since. */
-    private volatile long leftNanos;
+    private volatile long deregisteredNanos;
 
     /**
      * Creates the shutdown step.
@@ -33,26 +33,26 @@ final class Deregistration implements AutoCloseable {
      * @param drainTimeout maximum time between deregistering and stopping; skipped if no master was connected
      * @param requests supplies the number of requests so far
      */
-    Deregistration(MasterConnection master, Duration pause, LongSupplier requests, Ticker ticker) {
+    Deregistration(MasterConnection master, Duration drainTimeout, LongSupplier requests, Ticker ticker) {
         this.master = master;
-        this.pause = pause;
+        this.drainTimeout = drainTimeout;
         this.requests = requests;
         this.ticker = ticker;
     }
 
     /** Deregisters from the master. Idempotent. */
     void leave() {
-        if (!left.compareAndSet(false, true)) return;
+        if (!deregistered.compareAndSet(false, true)) return;
         wasRegistered = master.master().isPresent();
-        leftNanos = ticker.nanos();
+        deregisteredNanos = ticker.nanos();
         master.leave();
     }
 
     private void awaitQuiet() throws InterruptedException {
         long quietSinceNanos = ticker.nanos();
         long seen = requests.getAsLong();
-        while (ticker.since(leftNanos).compareTo(pause) < 0 && ticker.since(quietSinceNanos).compareTo(QUIET) < 0) {
-            ticker.sleep(BETWEEN_LOOKS);
+        while (ticker.since(deregisteredNanos).compareTo(drainTimeout) < 0 && ticker.since(quietSinceNanos).compareTo(QUIET_PERIOD) < 0) {
+            ticker.sleep(POLL_INTERVAL);
             long now = requests.getAsLong();
             if (now != seen) quietSinceNanos = ticker.nanos();
             seen = now;
@@ -63,11 +63,11 @@ final class Deregistration implements AutoCloseable {
     @Override
     public void close() {
         leave();
-        if (!wasRegistered || !pause.isPositive()) return;
-        LOG.info("deregistered from the master; draining requests for up to {} s", pause.toSeconds());
+        if (!wasRegistered || !drainTimeout.isPositive()) return;
+        LOG.info("deregistered from the master; draining requests for up to {} s", drainTimeout.toSeconds());
         try {
             awaitQuiet();
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

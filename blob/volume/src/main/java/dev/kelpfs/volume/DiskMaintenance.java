@@ -19,7 +19,7 @@ final class DiskMaintenance implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final int PERIODS_PER_VACUUM = 12;
     /** The masters detect missing volumes a few seconds after the server connects. */
-    private static final int FIRST_SEARCH = 2;
+    private static final int MISSING_CHECK_PERIOD = 2;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final Store store;
@@ -30,7 +30,7 @@ final class DiskMaintenance implements AutoCloseable {
     /** Confined to the task's thread, as is the next field. */
     private int period;
     /** A separate thread, because a vacuum can take hours. Also accessed after the task has ended. */
-    private Optional<Thread> vacuuming = Optional.empty();
+    private Optional<Thread> vacuumThread = Optional.empty();
 
     private DiskMaintenance(
             Store store, Runnable volumesChanged, MissingVolumes missing, FullDiskVacuum fullDisks, Ticker ticker) {
@@ -58,7 +58,7 @@ final class DiskMaintenance implements AutoCloseable {
     public void close() {
         task.close();
         try {
-            if (vacuuming.isPresent()) vacuuming.get().join(STOP_TIMEOUT);
+            if (vacuumThread.isPresent()) vacuumThread.get().join(STOP_TIMEOUT);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -67,9 +67,9 @@ final class DiskMaintenance implements AutoCloseable {
     private void check() {
         period = period % PERIODS_PER_VACUUM + 1;
         checkVolumes();
-        if (period == FIRST_SEARCH) missing.check();
-        if (period == PERIODS_PER_VACUUM && vacuuming.filter(Thread::isAlive).isEmpty() && fullDisks.isNeeded()) {
-            vacuuming = Optional.of(Thread.ofPlatform().name("kelp-full-disk").daemon().start(() -> fullDisks.run(task::isClosed)));
+        if (period == MISSING_CHECK_PERIOD) missing.check();
+        if (period == PERIODS_PER_VACUUM && vacuumThread.filter(Thread::isAlive).isEmpty() && fullDisks.isNeeded()) {
+            vacuumThread = Optional.of(Thread.ofPlatform().name("kelp-full-disk").daemon().start(() -> fullDisks.run(task::isClosed)));
         }
     }
 

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FullDiskVacuum {
     private static final Logger LOG = LoggerFactory.getLogger(FullDiskVacuum.class);
-    private static final double LEAST_GARBAGE = 0.1;
+    private static final double MIN_GARBAGE_RATIO = 0.1;
 
     private final Store store;
     private final Vacuum vacuum;
@@ -39,11 +39,11 @@ final class FullDiskVacuum {
     FullDiskVacuum(Store store, long bytesPerSecond, Ticker ticker) {
         this.store = store;
         this.vacuum = new Vacuum(ticker, Sleeper.sleeping());
-        this.options = CompactOptions.DEFAULT.atMost(bytesPerSecond);
+        this.options = CompactOptions.DEFAULT.withRateLimit(bytesPerSecond);
     }
 
     boolean isNeeded() {
-        return store.volumes().stream().anyMatch(FullDiskVacuum::waitsForRoom);
+        return store.volumes().stream().anyMatch(FullDiskVacuum::needsSpace);
     }
 
     /**
@@ -52,24 +52,24 @@ final class FullDiskVacuum {
      * @param stopping polled to detect shutdown
      */
     void run(BooleanSupplier stopping) {
-        List<Volume> waiting = store.volumes().stream().filter(FullDiskVacuum::waitsForRoom)
+        List<Volume> waiting = store.volumes().stream().filter(FullDiskVacuum::needsSpace)
                 .sorted(Comparator.comparingDouble(volume -> volume.numbers().datBytes() * (1 - volume.numbers().garbageRatio()))).toList();
         for (Volume volume : waiting) {
             if (stopping.getAsBoolean()) return;
             try {
-                if (isVacuumed(volume, stopping)) store.checkSpace();
+                if (tryVacuum(volume, stopping)) store.checkSpace();
             } catch (IOException failed) {
                 LOG.warn("failed to vacuum {} on a full disk", volume, failed);
             }
         }
     }
 
-    private static boolean waitsForRoom(Volume volume) {
+    private static boolean needsSpace(Volume volume) {
         return volume.readOnly().reasons().keySet().equals(Set.of(ReadOnlyCause.DISK_LOW))
-                && volume.numbers().garbageRatio() >= LEAST_GARBAGE;
+                && volume.numbers().garbageRatio() >= MIN_GARBAGE_RATIO;
     }
 
-    private boolean isVacuumed(Volume volume, BooleanSupplier stopping) throws IOException {
+    private boolean tryVacuum(Volume volume, BooleanSupplier stopping) throws IOException {
         CompactResult compacted = vacuum.compact(volume, options, new CompactObserver() {
             @Override
             public void processed(long sourceBytes) {}

@@ -21,7 +21,7 @@ import java.time.Duration;
  */
 public record Limits(
         long fileBytes, long concurrentUploadBytes, long concurrentDownloadBytes, Duration uploadWait, Duration downloadWait,
-        Duration idle, long bodyMemoryBytes, long pictureMemoryBytes, long manifestMemoryBytes, long vacuumBytesPerSecond,
+        Duration idle, long bodyMemoryBytes, long imageMemoryBytes, long manifestMemoryBytes, long vacuumBytesPerSecond,
         long scrubBytesPerSecond, long backgroundScrubBytesPerSecond) {
     private static final long MIB = 1 << 20;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -55,14 +55,14 @@ public record Limits(
         if (manifestMemoryBytes < 1) {
             throw new IllegalArgumentException("manifest memory must be at least 1 byte, got " + manifestMemoryBytes);
         }
-        if (pictureMemoryBytes < MIB) {
-            throw new IllegalArgumentException("image memory must be at least 1 MiB, got " + pictureMemoryBytes);
+        if (imageMemoryBytes < MIB) {
+            throw new IllegalArgumentException("image memory must be at least 1 MiB, got " + imageMemoryBytes);
         }
     }
 
     public Limits withFileBytes(long value) {
         return new Limits(
                 value, concurrentUploadBytes, concurrentDownloadBytes, uploadWait, downloadWait, idle, bodyMemoryBytes,
-                pictureMemoryBytes, manifestMemoryBytes, vacuumBytesPerSecond, scrubBytesPerSecond, backgroundScrubBytesPerSecond);
+                imageMemoryBytes, manifestMemoryBytes, vacuumBytesPerSecond, scrubBytesPerSecond, backgroundScrubBytesPerSecond);
     }
 }

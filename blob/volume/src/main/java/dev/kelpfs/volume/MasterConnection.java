@@ -103,9 +103,9 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
      * Returns a message for administrators if a leader from another cluster is currently being rejected, otherwise an
      * empty string.
      */
-    String refusal() {
+    String rejection() {
         HeartbeatLoop loop = heartbeat;
-        return loop == null ? "" : loop.refusal();
+        return loop == null ? "" : loop.rejection();
     }
 
     /** Returns the master with which this server is currently registered. */

@@ -35,7 +35,7 @@ import dev.kelpfs.volume.copy.CopyTargetService;
 import dev.kelpfs.volume.copy.FileFetcher;
 import dev.kelpfs.volume.copy.ReplicaService;
 import dev.kelpfs.volume.copy.StagedVolumes;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.ec.EcRpcs;
 import dev.kelpfs.volume.ec.EncodingService;
 import dev.kelpfs.volume.ec.MasterShardLookups;
@@ -92,7 +92,7 @@ final class VolumeServerParts {
     private final ReplicaLocator locations;
     private final PeerClient peers;
     private final FileFetcher fetcher;
-    private final CodedVolumes coded;
+    private final ErasureCodedVolumes ecVolumes;
     private final ScrubMetrics scrubs;
     private final RecordHealing healing;
 
@@ -107,10 +107,10 @@ final class VolumeServerParts {
         this.locations = volumeLocations();
         this.peers = peerClient();
         this.fetcher = new FileFetcher(environment.disk(), server.channels(), environment.ticker());
-        this.coded = codedVolumes();
+        this.ecVolumes = createEcVolumes();
         this.scrubs = new ScrubMetrics(metrics, environment.clock());
         this.healing = server.addPart(new RecordHealing(store, locations, master::self, server.channels(), scrubs).start());
-        master.onAccepted(coded::reconnected);
+        master.onAccepted(ecVolumes::reconnected);
         store.onSpaceChange(master::volumesChanged);
     }
 
@@ -127,9 +127,9 @@ final class VolumeServerParts {
                 environment.disk(), config.indexDirectory().orElse(config.directories().getFirst().path()));
         StagedVolumes staged = server.addPart(new StagedVolumes(store, environment.ticker()));
         EcRpcs shards =
-                new EcRpcs(store, staged, coded, master::volumesChanged, fetcher, config.limits().scrubBytesPerSecond());
+                new EcRpcs(store, staged, ecVolumes, master::volumesChanged, fetcher, config.limits().scrubBytesPerSecond());
         server.grpc(administration(state, staged, shards));
-        server.grpc(maintained(new EncodingService(store.shards(), shards), state));
+        server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
         server.grpc(new ReplicaService(store, environment.ticker(), config.limits().scrubBytesPerSecond()));
         FileServices services = fileServices();
         FileRoutes files = new FileRoutes(services, master::self, config.readMode());
@@ -142,7 +142,7 @@ final class VolumeServerParts {
         Deregistration deregistration = server.addPart(new Deregistration(
                 master, config.preStop(), metrics::finished, environment.ticker()));
         server.onLeave(deregistration::leave);
-        server.pausesBeforeStop(config.preStop());
+        server.preStopDelay(config.preStop());
         server.onReload(this::loadNew);
         if (config.warmsUp()) {
             Path first = config.directories().getFirst().path();
@@ -187,9 +187,9 @@ final class VolumeServerParts {
         PeerChunks chunkHolders = server.addPart(new PeerChunks(
                 locations, master::self, keys, environment.ticker(), environment.random(), environment.tls().outgoing()));
         ImageProcessor images =
-                server.addPart(new ImageProcessor(config.limits().pictureMemoryBytes(), config.limits().downloadWait()));
+                server.addPart(new ImageProcessor(config.limits().imageMemoryBytes(), config.limits().downloadWait()));
         return new FileServices(
-                new FileServices.Volumes(store, coded, healing, directories.toList()),
+                new FileServices.Volumes(store, ecVolumes, healing, directories.toList()),
                 new FileServices.Access(access.whiteList(), access.volumeWrites(), access.volumeReads()),
                 new FileServices.Limits(
                         config.limits().fileBytes(), config.limits().bodyMemoryBytes(),
@@ -221,13 +221,13 @@ final class VolumeServerParts {
         if (config.masters().isEmpty()) return ReplicaLocator.WITHOUT_MASTER;
         return new CachedLocations(
                 new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker()), environment.ticker(),
-                question -> Thread.ofVirtual().name("kelp-lookup").start(question));
+                lookup -> Thread.ofVirtual().name("kelp-lookup").start(lookup));
     }
 
-    private CodedVolumes codedVolumes() {
+    private ErasureCodedVolumes createEcVolumes() {
         MasterShardLookups masters = new MasterShardLookups(master::master, master::ownMasters, server.channels());
-        return new CodedVolumes(store.shards(), server.channels(), fetcher, new ShardLocations(masters, environment.ticker()),
-                masters::hasPlainCopies, master::self, environment.ticker(), config.limits().scrubBytesPerSecond());
+        return new ErasureCodedVolumes(store.shards(), server.channels(), fetcher, new ShardLocations(masters, environment.ticker()),
+                masters::hasPlainReplicas, master::self, environment.ticker(), config.limits().scrubBytesPerSecond());
     }
 
     private BindableService administration(MaintenanceState state, StagedVolumes staged, EcRpcs shards) {
@@ -236,7 +236,7 @@ final class VolumeServerParts {
                 store, master,
                 new ServerStatus(store, state, config.identity().dataCenter(), config.identity().rack()),
                 new Pings(master::masters, master::master, server.channels(), environment.clock()),
-                new BatchDeletes(store, coded),
+                new BatchDeletes(store, ecVolumes),
                 new VacuumRpcs(
                         store, config.limits().vacuumBytesPerSecond(), master::isLeaving, metrics.vacuums(), environment.ticker()),
                 new NeedleRpcs(store, environment.clock()),
@@ -244,17 +244,17 @@ final class VolumeServerParts {
                         store, config.limits().scrubBytesPerSecond(), new ReadOnlyMarker(marks, master), master::isLeaving, healing,
                         scrubs, environment.ticker()),
                 marks, locations, state);
-        SplitService whole = new SplitService(List.of(
+        SplitService combined = new SplitService(List.of(
                 service, new SettingsService(store, state, master, locations), new CopySourceService(store, environment.disk()),
                 new QueryService(store),
                 CopyTargetService.of(
                         store, staged, environment.disk(), server.channels(), environment.ticker(), master::volumesChanged, locations,
                         config.limits().scrubBytesPerSecond()),
                 shards));
-        return maintained(whole, state);
+        return withInterceptors(combined, state);
     }
 
-    private static BindableService maintained(BindableService service, MaintenanceState state) {
+    private static BindableService withInterceptors(BindableService service, MaintenanceState state) {
         return () -> ServerInterceptors.intercept(service, new ResponseTrailers(), new MaintenanceInterceptor(state));
     }
 
@@ -268,17 +268,17 @@ final class VolumeServerParts {
     private Routes adminRoutes(FileRoutes files) {
         BooleanSupplier page = () -> !server.access().volumeWrites().isSet() || config.statusPage();
         Routes.Builder routes = Routes.builder().cleanPaths();
-        new StatusRoutes(store, master::master, master::refusal, master::isLeaving, page, files.reads()).addTo(routes);
+        new StatusRoutes(store, master::master, master::rejection, master::isLeaving, page, files.reads()).addTo(routes);
         StaticFiles.addTo(routes);
         files.addToAdminPort(routes);
         return routes.build();
     }
 
     private HttpServer serveWarmUp(FileServices services, Store scratch, Path socket) throws IOException {
-        VolumeMetrics unseen = new VolumeMetrics(new PrometheusRegistry());
-        FileRoutes files = new FileRoutes(services.of(scratch, unseen), master::self, ReadMode.LOCAL);
+        VolumeMetrics scratchMetrics = new VolumeMetrics(new PrometheusRegistry());
+        FileRoutes files = new FileRoutes(services.withStore(scratch, scratchMetrics), master::self, ReadMode.LOCAL);
         HttpServerOptions options = HttpServerOptions.on(List.of(new InetSocketAddress(0)));
-        return HttpServer.startLocal(environment.http(), http(options, unseen, StatusRoutes.paths()), adminRoutes(files), socket);
+        return HttpServer.startLocal(environment.http(), http(options, scratchMetrics, StatusRoutes.paths()), adminRoutes(files), socket);
     }
 
     /**

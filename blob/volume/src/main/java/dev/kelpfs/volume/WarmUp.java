@@ -40,14 +40,14 @@ final class WarmUp implements AutoCloseable {
     private static final long DELAY_MILLIS = 100;
     /** Enough for the JIT compilers, since the startup cache tells them which methods are hot. */
     private static final int ROUNDS = 2_400 / WarmUpClient.CONNECTIONS;
-    private static final int ROUNDS_BETWEEN_CHECKS = 10;
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+    private static final int ROUNDS_PER_CHECK = 10;
+    private static final Duration MAX_DURATION = Duration.ofSeconds(5);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     /** Number of requests to ignore, since some may be health checks. */
-    private static final int FEW_REQUESTS = 20;
+    private static final int MAX_IDLE_REQUESTS = 20;
 
     private final StoreEnvironment environment;
-    private final LongSupplier requestsOfUsers;
+    private final LongSupplier userRequests;
     private final Port port;
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread thread;
@@ -65,9 +65,9 @@ final class WarmUp implements AutoCloseable {
      *
      * @param userRequests supplies the number of user requests served so far
      */
-    WarmUp(StoreEnvironment environment, LongSupplier requestsOfUsers, Port port) {
+    WarmUp(StoreEnvironment environment, LongSupplier userRequests, Port port) {
         this.environment = environment;
-        this.requestsOfUsers = requestsOfUsers;
+        this.userRequests = userRequests;
         this.port = port;
     }
 
@@ -116,14 +116,14 @@ final class WarmUp implements AutoCloseable {
             environment.disk().deleteTree(directory);
             long start = environment.ticker().nanos();
             while (client.rounds() < ROUNDS && closing.getCount() > 0 && !isInUse()
-                    && environment.ticker().since(start).compareTo(LIMIT) < 0) {
-                client.send(ROUNDS_BETWEEN_CHECKS);
+                    && environment.ticker().since(start).compareTo(MAX_DURATION) < 0) {
+                client.send(ROUNDS_PER_CHECK);
             }
         }
     }
 
     private boolean isInUse() {
-        return requestsOfUsers.getAsLong() > FEW_REQUESTS;
+        return userRequests.getAsLong() > MAX_IDLE_REQUESTS;
     }
 
     /** Stops the warm-up and waits for it to finish. */
@@ -135,7 +135,7 @@ final class WarmUp implements AutoCloseable {
             running = thread;
         }
         try {
-            if (running != null) running.join(CLOSE_LIMIT);
+            if (running != null) running.join(CLOSE_TIMEOUT);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

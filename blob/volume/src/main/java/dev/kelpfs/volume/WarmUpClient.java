@@ -23,7 +23,7 @@ final class WarmUpClient implements AutoCloseable {
     static final int CONNECTIONS = 8;
 
     private static final int FILE_BYTES = 1024;
-    private static final int ANSWER_BYTES = 8 << 10;
+    private static final int RESPONSE_BUFFER_BYTES = 8 << 10;
     private static final int STATUS_AT = "HTTP/1.1 ".length();
     private static final String BOUNDARY = "------------------------kelp-warm-up";
     private static final String FORM_START = "--" + BOUNDARY + "\r\n"
@@ -35,7 +35,7 @@ final class WarmUpClient implements AutoCloseable {
     private final List<SocketChannel> connections = new ArrayList<>();
     private final byte[] raw;
     private final byte[] form;
-    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES);
+    private final ByteBuffer response = ByteBuffer.allocateDirect(RESPONSE_BUFFER_BYTES);
     private int rounds;
 
     /** Opens the connections. */
@@ -98,10 +98,10 @@ final class WarmUpClient implements AutoCloseable {
      */
     private void awaitResponses() throws IOException {
         for (SocketChannel connection : connections) {
-            answer.clear();
-            if (connection.read(answer) < 0) throw new EOFException("connection closed by the server");
-            if (rounds == 0 && answer.get(STATUS_AT) != '2') {
-                throw new IOException("request rejected: " + StandardCharsets.ISO_8859_1.decode(answer.flip()));
+            response.clear();
+            if (connection.read(response) < 0) throw new EOFException("connection closed by the server");
+            if (rounds == 0 && response.get(STATUS_AT) != '2') {
+                throw new IOException("request rejected: " + StandardCharsets.ISO_8859_1.decode(response.flip()));
             }
         }
     }

@@ -65,7 +65,7 @@ class AdministrationTest {
     }
 
     @Test
-    void volumesAreCreatedUnmountedMountedAndDeleted() throws Exception {
+    void createsUnmountsMountsAndDeletesVolume() throws Exception {
         assertThat(status().getFileCount()).isZero();
         assertThatThrownBy(() -> server.allocate(3)).hasMessageContaining("already exists");
         server.put(FILE, HELLO);
@@ -88,24 +88,24 @@ class AdministrationTest {
     }
 
     @Test
-    void invalidVolumesAreRefused() {
-        AllocateVolumeRequest wanted = AllocateVolumeRequest.newBuilder().setVolumeId(4).setVersion(3).build();
+    void rejectsInvalidAllocations() {
+        AllocateVolumeRequest request = AllocateVolumeRequest.newBuilder().setVolumeId(4).setVersion(3).build();
 
-        assertThatThrownBy(() -> server.admin().allocateVolume(wanted.toBuilder().setVersion(0).build()))
+        assertThatThrownBy(() -> server.admin().allocateVolume(request.toBuilder().setVersion(0).build()))
                 .hasMessageContaining("version 0 is not supported");
-        assertThatThrownBy(() -> server.admin().allocateVolume(wanted.toBuilder().setReplication("x").build()))
+        assertThatThrownBy(() -> server.admin().allocateVolume(request.toBuilder().setReplication("x").build()))
                 .hasMessageContaining("replication");
-        assertThatThrownBy(() -> server.admin().allocateVolume(wanted.toBuilder().setTtl("3x").build()))
+        assertThatThrownBy(() -> server.admin().allocateVolume(request.toBuilder().setTtl("3x").build()))
                 .hasMessageContaining("ttl");
-        assertThatThrownBy(() -> server.admin().allocateVolume(wanted.toBuilder().setCollection("../x").build()))
+        assertThatThrownBy(() -> server.admin().allocateVolume(request.toBuilder().setCollection("../x").build()))
                 .hasMessageContaining("collection");
-        assertThatThrownBy(() -> server.admin().allocateVolume(wanted.toBuilder().setDiskType("ssd").build()))
+        assertThatThrownBy(() -> server.admin().allocateVolume(request.toBuilder().setDiskType("ssd").build()))
                 .hasMessageContaining("disk type");
-        assertThat(server.admin().allocateVolume(wanted.toBuilder().setDiskType(DiskType.HDD.readable()).build())).isNotNull();
+        assertThat(server.admin().allocateVolume(request.toBuilder().setDiskType(DiskType.HDD.readable()).build())).isNotNull();
     }
 
     @Test
-    void marksReadOnlyAndBack() {
+    void togglesReadOnly() {
         server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).setPersist(true).build());
         assertThat(status().getIsReadOnly()).isTrue();
         server.admin().volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(3).build());
@@ -115,7 +115,7 @@ class AdministrationTest {
     }
 
     @Test
-    void deletesACollection() throws Exception {
+    void deletesCollection() throws Exception {
         server.admin().allocateVolume(AllocateVolumeRequest.newBuilder()
                 .setVolumeId(4).setVersion(3).setCollection("pictures").build());
         DeleteCollectionRequest deletion = DeleteCollectionRequest.newBuilder().setCollection("pictures").build();
@@ -148,7 +148,7 @@ class AdministrationTest {
     }
 
     @Test
-    void tellsItsStatus() throws Exception {
+    void reportsStatus() throws Exception {
         server.put(FILE, HELLO);
         VolumeServerStatusResponse message = server.admin().volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance());
         assertThat(message.getDiskStatuses(0).getAll()).isPositive();
@@ -184,7 +184,7 @@ class AdministrationTest {
     }
 
     @Test
-    void onlyMastersArePinged() {
+    void rejectsUnknownPingTargets() {
         PingResponse pong = server.admin().ping(PingRequest.getDefaultInstance());
         assertThat(pong.getStopTimeNs()).isGreaterThanOrEqualTo(pong.getStartTimeNs());
         assertThat(pong.getRemoteTimeNs()).isZero();
@@ -192,7 +192,7 @@ class AdministrationTest {
             assertThatThrownBy(() -> server.admin().ping(
                     PingRequest.newBuilder().setTarget("10.0.0.1:9333").setTargetType(type).build()))
                     .isInstanceOfSatisfying(StatusRuntimeException.class,
-                            refused -> assertThat(refused.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT));
+                            error -> assertThat(error.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT));
         }
     }
 
@@ -200,11 +200,11 @@ class AdministrationTest {
     void unsupportedCallsAreUnimplemented() {
         assertThatThrownBy(() -> server.admin().fetchAndWriteNeedle(FetchAndWriteNeedleRequest.getDefaultInstance()))
                 .isInstanceOfSatisfying(StatusRuntimeException.class,
-                        refused -> assertThat(refused.getStatus().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED));
+                        error -> assertThat(error.getStatus().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED));
     }
 
     @Test
-    void maintenanceRefusesChangesAndSurvivesARestart() throws Exception {
+    void maintenanceModeRejectsChangesAndSurvivesRestart() throws Exception {
         VolumeServerState on = VolumeServerState.newBuilder().setMaintenance(true).build();
         assertThat(setState(on).getVersion()).isEqualTo(1);
         assertThatThrownBy(() -> setState(on)).hasMessageContaining("version mismatch");
@@ -227,15 +227,15 @@ class AdministrationTest {
     }
 
     @Test
-    void aVolumeGetsAnotherReplication() throws Exception {
+    void changesVolumeReplication() throws Exception {
         server.put(FILE, HELLO);
-        VolumeConfigureRequest wanted = VolumeConfigureRequest.newBuilder().setVolumeId(3).setReplication("010").build();
-        assertThat(server.admin().volumeConfigure(wanted).getError()).isEmpty();
+        VolumeConfigureRequest request = VolumeConfigureRequest.newBuilder().setVolumeId(3).setReplication("010").build();
+        assertThat(server.admin().volumeConfigure(request).getError()).isEmpty();
         assertThat(server.admin().volumeSyncStatus(VolumeSyncStatusRequest.newBuilder().setVolumeId(3).build()).getReplication())
                 .isEqualTo("010");
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
-        assertThat(server.admin().volumeConfigure(wanted.toBuilder().setReplication("x").build()).getError()).contains("replication");
-        assertThat(server.admin().volumeConfigure(wanted.toBuilder().setVolumeId(9).build()).getError())
+        assertThat(server.admin().volumeConfigure(request.toBuilder().setReplication("x").build()).getError()).contains("replication");
+        assertThat(server.admin().volumeConfigure(request.toBuilder().setVolumeId(9).build()).getError())
                 .contains("not found on disk").contains("failed to restore mount");
     }
 

@@ -92,26 +92,26 @@ class ColdReadTest {
     }
 
     @Test
-    void manyAtOnceGetTheirOwnFiles() throws Exception {
+    void concurrentReadersGetCorrectFiles() throws Exception {
         for (int file = 0; file < FILES; file++) assertThat(server.put(path(file), content(file)).statusCode()).isEqualTo(201);
         open.countDown();
 
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
-            List<Future<byte[]>> answers = new ArrayList<>();
+            List<Future<byte[]>> responses = new ArrayList<>();
             for (int file = 0; file < FILES; file++) {
                 String path = path(file);
-                answers.add(clients.submit(() -> server.get(path).body()));
+                responses.add(clients.submit(() -> server.get(path).body()));
             }
             for (int file = 0; file < FILES; file++) {
-                assertThat(answers.get(file).get(60, TimeUnit.SECONDS)).as(path(file)).isEqualTo(content(file));
+                assertThat(responses.get(file).get(60, TimeUnit.SECONDS)).as(path(file)).isEqualTo(content(file));
             }
         }
     }
 
     @Test
-    void aDamagedFileDoesNotAffectOthersInItsBatch() throws Exception {
+    void corruptFileDoesNotAffectRestOfBatch() throws Exception {
         for (int file = 0; file < 8; file++) server.put(path(file), content(file));
-        flipAByteOf(3);
+        corruptFile(3);
         open.countDown();
 
         try (ExecutorService clients = Executors.newFixedThreadPool(8)) {
@@ -126,7 +126,7 @@ class ColdReadTest {
         }
     }
 
-    private void flipAByteOf(int file) throws IOException {
+    private void corruptFile(int file) throws IOException {
         try (RandomAccessFile data = new RandomAccessFile(directory.resolve("3.dat").toFile(), "rw")) {
             byte[] all = new byte[(int) data.length()];
             data.readFully(all);
@@ -138,7 +138,7 @@ class ColdReadTest {
     }
 
     @Test
-    void memoryIsFreedIfTheClientDisconnectsDuringTheRead() throws Exception {
+    void freesMemoryWhenClientDisconnectsMidRead() throws Exception {
         server.put(path(0), content(0));
         for (int i = 0; i < CLIENTS; i++) {
             try (Socket socket = new Socket("127.0.0.1", server.address().httpPort())) {
@@ -157,9 +157,9 @@ class ColdReadTest {
         server.put(path(0), content(0));
         open.countDown();
         failing = true;
-        for (HttpResponse<byte[]> refused : List.of(server.get(path(0)), server.delete(path(0)))) {
-            assertThat(refused.statusCode()).isEqualTo(500);
-            assertThat(new String(refused.body(), StandardCharsets.UTF_8))
+        for (HttpResponse<byte[]> response : List.of(server.get(path(0)), server.delete(path(0)))) {
+            assertThat(response.statusCode()).isEqualTo(500);
+            assertThat(new String(response.body(), StandardCharsets.UTF_8))
                     .contains("could not read the file").doesNotContain(directory.toString());
         }
         failing = false;

@@ -30,7 +30,7 @@ class FixturesTest {
 
     @ParameterizedTest
     @CsvSource({"plain, plain, plain_12", "legacy, plain, legacy_12", "ttl, ttl, ttl_18", "vacuumed, vacuumed, vacuumed_23"})
-    void answersAsTheReferenceDid(String folder, String expectedSet, String base, TestDirectory directory) throws Exception {
+    void matchesSeaweedResponses(String folder, String expectedSet, String base, TestDirectory directory) throws Exception {
         for (String suffix : new String[] {".dat", ".idx", ".vif"}) copy(folder + "/" + base + suffix, directory.path());
         int checked = 0;
         try (RunningServer server = RunningServer.start(directory.path())) {
@@ -57,8 +57,8 @@ class FixturesTest {
             softly.assertThat(RunningServer.header(plain, header.getKey())).as(what + ": " + header.getKey())
                     .isEqualTo(header.getValue().asString());
         }
-        HttpResponse<byte[]> packed = server.get(path, "Accept-Encoding", "gzip");
-        softly.assertThat(RunningServer.header(packed, "Content-Encoding")).as(what)
+        HttpResponse<byte[]> gzipped = server.get(path, "Accept-Encoding", "gzip");
+        softly.assertThat(RunningServer.header(gzipped, "Content-Encoding")).as(what)
                 .isEqualTo(file.path("gzip").asBoolean() ? "gzip" : "");
         HttpResponse<byte[]> head = server.send("HEAD", path, new byte[0]);
         softly.assertThat(RunningServer.header(head, "Content-Length")).as(what).isEqualTo("" + file.path("size").asInt());

@@ -39,16 +39,16 @@ class FullDiskVacuumTest {
     private final MemoryDisk disk = new MemoryDisk(InstantSource.system(), DISK_BYTES);
 
     @Test
-    void deletionsMakeRoomOnAFullDisk() throws Exception {
+    void deletesReclaimSpaceOnFullDisk() throws Exception {
         disk.createDirectories(DATA);
         DataDirectoryOptions directory = new DataDirectoryOptions(DATA, DiskType.HDD, 3, MinFreeSpace.DEFAULT, List.of());
         StoreOptions options =
                 new StoreOptions(List.of(directory), Optional.empty(), 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO);
         StoreEnvironment environment = new StoreEnvironment(disk, InstantSource.system(), Ticker.system(), new SplittableRandom(3));
         try (Store store = Store.open(options, environment)) {
-            NewVolume wanted =
+            NewVolume spec =
                     new NewVolume(new VolumeId(1), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
-            Volume volume = ((AllocateResult.Allocated) store.allocate(wanted)).volume();
+            Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             FullDiskVacuum vacuum = new FullDiskVacuum(store, 0, Ticker.system());
             put(volume, 1, 10);
             put(volume, 2, (int) disk.space(DATA).freeBytes() - 5_000);

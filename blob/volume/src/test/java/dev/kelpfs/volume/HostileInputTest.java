@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that malicious input gets a clear error response and leaves existing data intact. */
 @ExtendWith(TestDirectories.class)
 class HostileInputTest {
-    private static final String KEPT = "/3,01637037d6";
+    private static final String EXISTING = "/3,01637037d6";
     private static final String FILE = "/3,02637037d6";
     private static final byte[] CONTENT = Seed.announced("kept").bytes(100_000);
     private static final String FORM = "multipart/form-data; boundary=xyz";
@@ -34,20 +34,20 @@ class HostileInputTest {
     void start(TestDirectory directory) throws Exception {
         server = RunningServer.start(directory.path());
         server.allocate(3);
-        server.put(KEPT, CONTENT);
+        server.put(EXISTING, CONTENT);
     }
 
     @AfterEach
-    void nothingIsLost() throws Exception {
+    void verifyExistingFileAndStop() throws Exception {
         try {
-            assertThat(server.get(KEPT).body()).isEqualTo(CONTENT);
+            assertThat(server.get(EXISTING).body()).isEqualTo(CONTENT);
         } finally {
             server.close();
         }
     }
 
     @Test
-    void aGzipBombIsNotInflatedToItsEnd() throws Exception {
+    void stopsInflatingGzipBomb() throws Exception {
         // Each gzip member inflates to 64 MiB, so 70 of them pack more than 4 GiB into 4.5 MB.
         ByteArrayOutputStream member = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(member)) {
@@ -57,19 +57,19 @@ class HostileInputTest {
         ByteArrayOutputStream bomb = new ByteArrayOutputStream();
         for (int i = 0; i < 70; i++) bomb.writeBytes(member.toByteArray());
 
-        HttpResponse<byte[]> refused = server.put(FILE, bomb.toByteArray(), "Content-Encoding", "gzip");
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(text(refused)).contains("inflates to more than 4294967296 bytes");
+        HttpResponse<byte[]> rejected = server.put(FILE, bomb.toByteArray(), "Content-Encoding", "gzip");
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(text(rejected)).contains("inflates to more than 4294967296 bytes");
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
     }
 
     @Test
-    void invalidGzipIsRefusedUnlessAnotherServerHasStoredIt() throws Exception {
-        byte[] lie = "not gzip".getBytes(StandardCharsets.US_ASCII);
-        assertThat(server.put(FILE, lie, "Content-Encoding", "gzip").statusCode()).isEqualTo(400);
+    void rejectsInvalidGzipExceptForReplicaWrites() throws Exception {
+        byte[] notGzip = "not gzip".getBytes(StandardCharsets.US_ASCII);
+        assertThat(server.put(FILE, notGzip, "Content-Encoding", "gzip").statusCode()).isEqualTo(400);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(server.put(FILE + "?type=replicate", lie, "Content-Encoding", "gzip").statusCode()).isEqualTo(201);
-        assertThat(server.get(FILE).body()).isEqualTo(lie);
+        assertThat(server.put(FILE + "?type=replicate", notGzip, "Content-Encoding", "gzip").statusCode()).isEqualTo(201);
+        assertThat(server.get(FILE).body()).isEqualTo(notGzip);
         byte[] broken = {0x1f, (byte) 0x8b, 8, 0, 1, 2, 3};
         assertThat(server.put("/3,03637037d6", broken, "Content-Encoding", "gzip").statusCode()).isEqualTo(400);
         assertThat(server.put("/3,03637037d6?type=replicate", broken, "Content-Encoding", "gzip").statusCode()).isEqualTo(201);
@@ -79,16 +79,16 @@ class HostileInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 100_000})
-    void thousandsOfRangesAreRefused(int bytes) throws Exception {
+    void rejectsThousandsOfRanges(int bytes) throws Exception {
         server.put(FILE, new byte[bytes]);
 
-        HttpResponse<byte[]> refused = server.get(FILE, "Range", "bytes=" + "0-0,".repeat(10_000));
-        assertThat(refused.statusCode()).isEqualTo(416);
-        assertThat(text(refused)).isEqualTo("invalid range\n");
+        HttpResponse<byte[]> rejected = server.get(FILE, "Range", "bytes=" + "0-0,".repeat(10_000));
+        assertThat(rejected.statusCode()).isEqualTo(416);
+        assertThat(text(rejected)).isEqualTo("invalid range\n");
     }
 
     @Test
-    void aHundredThousandFormFieldsCostNoMemory() throws Exception {
+    void manyFormFieldsDoNotExhaustMemory() throws Exception {
         byte[] fields = "name=value&".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
         assertThat(server.send("POST", FILE, fields, "Content-Type", "application/x-www-form-urlencoded").statusCode()).isEqualTo(201);
         assertThat(server.get(FILE).body()).as("form fields are not parsed").isEqualTo(fields);
@@ -109,7 +109,7 @@ class HostileInputTest {
         "filename=\"/\"                        | none",
         "filename=\"\"                         | none",
     })
-    void namesCannotLeaveTheirHeader(String parameter, String disposition) throws Exception {
+    void fileNameCannotInjectHeaders(String parameter, String disposition) throws Exception {
         HttpResponse<byte[]> stored = server.postForm(FILE, "Content-Disposition: form-data; name=\"f\"; " + parameter, CONTENT);
 
         assertThat(stored.statusCode()).as(text(stored)).isEqualTo(201);
@@ -120,7 +120,7 @@ class HostileInputTest {
     }
 
     @Test
-    void namesHaveALength() throws Exception {
+    void limitsFileNameLength() throws Exception {
         String name = "n".repeat(1 << 20);
         HttpResponse<byte[]> part = server.postForm(FILE, "Content-Disposition: form-data; filename=\"" + name + "\"", CONTENT);
         assertThat(part.statusCode()).isEqualTo(400);
@@ -139,11 +139,11 @@ class HostileInputTest {
         "/3, 1637037d6", "/3,0x637037d6", "/-3,01637037d6", "/99999999999999999999,01637037d6", "/3,01637037d6_x",
         "/3,ffffffffffffffff637037d6_1", "/a.b,c", "/3/01637037d6/a/b", "/,", "/3,"
     })
-    void idsThatAreNoneAreTheClientsFault(String path) throws Exception {
+    void malformedFileIdsAreClientErrors(String path) throws Exception {
         for (String method : new String[] {"GET", "HEAD", "PUT"}) {
-            String answer = server.raw(method + " " + path.replace(" ", "%20")
+            String response = server.raw(method + " " + path.replace(" ", "%20")
                     + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-            assertThat(answer).as(method + " " + path).matches("(?s)HTTP/1.1 (400|307) .*");
+            assertThat(response).as(method + " " + path).matches("(?s)HTTP/1.1 (400|307) .*");
         }
     }
 }

@@ -67,7 +67,7 @@ class InProcessFilesTest {
     }
 
     @Test
-    void clientsReadWhatIsStoredHere() throws Exception {
+    void httpClientsSeeInProcessWrites() throws Exception {
         for (int bytes : new int[] {1, 5000, LARGE}) {
             files.store(file(ID, content(bytes)));
             assertThat(server.get("/" + ID).body()).isEqualTo(content(bytes));
@@ -78,7 +78,7 @@ class InProcessFilesTest {
     }
 
     @Test
-    void compressedFilesAreReadAsTheyWere() throws Exception {
+    void decompressesOnRead() throws Exception {
         for (int lines : new int[] {100, 100_000}) {
             byte[] text = "a line of text\n".repeat(lines).getBytes(StandardCharsets.US_ASCII);
             ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -93,7 +93,7 @@ class InProcessFilesTest {
     }
 
     @Test
-    void theRulesOfClientsHold() throws Exception {
+    void enforcesSameRulesAsHttp() throws Exception {
         files.store(file(ID, content(100)));
         assertThat(read(OTHER_COOKIE, 0, 10)).isEmpty();
         assertThat(files.delete(OTHER_COOKIE)).isFalse();
@@ -107,7 +107,7 @@ class InProcessFilesTest {
     }
 
     @Test
-    void whatIsDeletedHereIsGone() throws Exception {
+    void inProcessDeleteRemovesFile() throws Exception {
         files.store(file(ID, content(100)));
         assertThat(files.delete(ID)).isTrue();
         assertThat(server.get("/" + ID).statusCode()).isEqualTo(404);
@@ -117,21 +117,21 @@ class InProcessFilesTest {
 
     /** An empty result makes callers fall back to the cluster. Previously they got an unexpected exception. */
     @Test
-    void aServerWithTooManyDownloadsServesNoMore(TestDirectory directory) throws Exception {
-        Limits usual = Limits.DEFAULT;
+    void returnsEmptyAtDownloadLimit(TestDirectory directory) throws Exception {
+        Limits defaults = Limits.DEFAULT;
         Limits one = new Limits(
-                usual.fileBytes(), 0, 50, usual.uploadWait(), Duration.ofMillis(1), usual.idle(), usual.bodyMemoryBytes(),
-                usual.pictureMemoryBytes(), usual.manifestMemoryBytes(), 0, 0, usual.backgroundScrubBytesPerSecond());
+                defaults.fileBytes(), 0, 50, defaults.uploadWait(), Duration.ofMillis(1), defaults.idle(), defaults.bodyMemoryBytes(),
+                defaults.imageMemoryBytes(), defaults.manifestMemoryBytes(), 0, 0, defaults.backgroundScrubBytesPerSecond());
         try (RunningServer limited = RunningServer.start(
                 Files.createDirectory(directory.resolve("limited")), config -> config.withLimits(one))) {
             limited.allocate(3);
-            InProcessFiles there = limited.server().offered(InProcessFiles.class).orElseThrow();
-            there.store(file(ID, content(100)));
-            try (UncompressedContent first = there.open(ID, 100).orElseThrow()) {
-                assertThat(there.open(ID, 100)).isEmpty();
+            InProcessFiles limitedFiles = limited.server().offered(InProcessFiles.class).orElseThrow();
+            limitedFiles.store(file(ID, content(100)));
+            try (UncompressedContent first = limitedFiles.open(ID, 100).orElseThrow()) {
+                assertThat(limitedFiles.open(ID, 100)).isEmpty();
                 assertThat(first.open(0).readAllBytes()).isEqualTo(content(100));
             }
-            there.open(ID, 100).orElseThrow().close();
+            limitedFiles.open(ID, 100).orElseThrow().close();
         }
     }
 

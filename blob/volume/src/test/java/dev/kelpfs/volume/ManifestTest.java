@@ -122,7 +122,7 @@ class ManifestTest {
     }
 
     @Test
-    void manifestsMayListManifests() throws Exception {
+    void supportsNestedManifests() throws Exception {
         byte[] content = uploadChunks(server);
         putManifest(WHOLE, threeChunks(3));
         putManifest("/3,11637037d6", manifest(chunk("3,10637037d6", 0, 700_000), chunk("3,01637037d6", 700_000, FIRST)));
@@ -133,7 +133,7 @@ class ManifestTest {
     }
 
     @Test
-    void loopsAreRefused() throws Exception {
+    void rejectsCycles() throws Exception {
         HttpResponse<byte[]> itself = putManifest(WHOLE, manifest(chunk("3,10637037d6", 0, 5)));
         assertThat(itself.statusCode()).isEqualTo(400);
         assertThat(text(itself)).contains("lists itself");
@@ -141,9 +141,9 @@ class ManifestTest {
 
         putManifest(WHOLE, manifest(chunk("3,11637037d6", 0, 5)));
         putManifest("/3,11637037d6", manifest(chunk("3,10637037d6", 0, 5)));
-        HttpResponse<byte[]> circle = server.get(WHOLE);
-        assertThat(circle.statusCode()).isEqualTo(500);
-        assertThat(text(circle)).contains("contains itself").contains("3,10637037d6 > 3,11637037d6 > 3,10637037d6");
+        HttpResponse<byte[]> cycle = server.get(WHOLE);
+        assertThat(cycle.statusCode()).isEqualTo(500);
+        assertThat(text(cycle)).contains("contains itself").contains("3,10637037d6 > 3,11637037d6 > 3,10637037d6");
         HttpResponse<byte[]> kept = server.delete(WHOLE);
         assertThat(kept.statusCode()).isEqualTo(500);
         assertThat(text(kept)).contains("contains itself");
@@ -151,7 +151,7 @@ class ManifestTest {
     }
 
     @Test
-    void theDepthIsLimited() throws Exception {
+    void limitsNestingDepth() throws Exception {
         server.put("/3,01637037d6", new byte[] {7});
         String inner = "3,01637037d6";
         for (int level = 0; level < 9; level++) {
@@ -183,10 +183,10 @@ class ManifestTest {
     @CsvSource(delimiter = '|', value = {
         "no json", "[]", "{\"chunks\":5}", "{\"chunks\":[5]}", "{\"chunks\":[{\"size\":-1}]}", "{\"name\":5}", "{} x"
     })
-    void whatIsNoManifestIsRefused(String content) throws Exception {
-        HttpResponse<byte[]> refused = putManifest(WHOLE, content);
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(text(refused)).contains("invalid chunk manifest (cm=true)").contains("nothing was stored");
+    void rejectsInvalidManifest(String content) throws Exception {
+        HttpResponse<byte[]> rejected = putManifest(WHOLE, content);
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(text(rejected)).contains("invalid chunk manifest (cm=true)").contains("nothing was stored");
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(404);
 
         putUnchecked(WHOLE, content);
@@ -196,7 +196,7 @@ class ManifestTest {
     }
 
     @Test
-    void aManifestListsItsFileFromTheStartWithoutGaps() throws Exception {
+    void requiresContiguousChunksFromOffsetZero() throws Exception {
         for (String wrong : List.of(manifest(chunk("3,01637037d6", 5, 10)), manifest(chunk("nonsense", 0, 5)),
                 manifest(chunk("3,01637037d6", 0, 10), chunk("3,02637037d6", 11, 10)),
                 manifest(chunk("3,01637037d6", 0, 10), chunk("3,02637037d6", 9, 10)))) {
@@ -206,7 +206,7 @@ class ManifestTest {
     }
 
     @Test
-    void anEmptyManifestIsAnEmptyFile() throws Exception {
+    void servesEmptyManifestAsEmptyFile() throws Exception {
         putManifest(WHOLE, "{\"chunks\":[]}");
 
         HttpResponse<byte[]> empty = server.get(WHOLE);
@@ -216,17 +216,17 @@ class ManifestTest {
     }
 
     @Test
-    void aManifestThatCouldNotBeReadIsNotStored() throws Exception {
+    void rejectsManifestWithTooManyChunks() throws Exception {
         StringBuilder chunks = new StringBuilder(chunk("3,01637037d6", 0, 1));
         for (int i = 0; i < 200_000; i++) chunks.append(",{}");
-        HttpResponse<byte[]> refused = putManifest(WHOLE, manifest(chunks.toString()));
+        HttpResponse<byte[]> rejected = putManifest(WHOLE, manifest(chunks.toString()));
 
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(text(refused)).contains("more than 200000 chunks");
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(text(rejected)).contains("more than 200000 chunks");
     }
 
     @Test
-    void itsChunksAreDeletedWithIt() throws Exception {
+    void deletesChunksWithManifest() throws Exception {
         uploadChunks(server);
         putManifest(WHOLE, threeChunks(3));
         putManifest("/3,11637037d6", "{\"size\":700007,\"chunks\":[" + chunk("3,10637037d6", 0, 700_000) + "]}");
@@ -241,12 +241,12 @@ class ManifestTest {
     }
 
     @Test
-    void aChunkThatCannotBeDeletedKeepsTheManifest() throws Exception {
+    void keepsManifestIfChunkDeleteFails() throws Exception {
         uploadChunks(server);
         putUnchecked(WHOLE, manifest(chunk("3,01637037d6", 0, FIRST), chunk("nonsense", FIRST, 5)));
 
-        HttpResponse<byte[]> refused = server.delete(WHOLE);
-        assertThat(refused.statusCode()).isEqualTo(500);
+        HttpResponse<byte[]> rejected = server.delete(WHOLE);
+        assertThat(rejected.statusCode()).isEqualTo(500);
         assertThat(server.get(WHOLE + "?cm=false").statusCode()).isEqualTo(200);
         assertThat(server.get("/3,01637037d6").statusCode()).as("no chunk was deleted").isEqualTo(200);
 
@@ -259,7 +259,7 @@ class ManifestTest {
     }
 
     @Test
-    void chunksOnAnotherServerAreFetchedAndDeleted() throws Exception {
+    void fetchesAndDeletesRemoteChunks() throws Exception {
         byte[] content = uploadChunks(server);
         server.close();
         SecuritySettings keys = new SecuritySettings(TokenSettings.of("write-key", "read-key"), TokenSettings.NONE, List.of());
@@ -269,7 +269,7 @@ class ManifestTest {
                 FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
                 RunningServer near = RunningServer.start(Files.createDirectory(directory.resolve("near")), config ->
                         config.withMasters(List.of(master.address())).withSecurity(keys))) {
-            master.everythingIsOn(server.address().http());
+            master.setVolumeLocations(server.address().http());
             near.allocate(4);
             String write = Tokens.bearer("write-key", "4,10637037d6");
             String read = Tokens.bearer("read-key", "4,10637037d6");
@@ -289,17 +289,17 @@ class ManifestTest {
     }
 
     @Test
-    void aLoopOverTwoServersEnds() throws Exception {
+    void crossServerCycleTerminates() throws Exception {
         ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
         try (RpcRuntime runtime = RpcRuntime.start(1, handlers);
-                FakeMaster ofNear = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
-                FakeMaster ofFar = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
+                FakeMaster nearMaster = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
+                FakeMaster farMaster = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
                 RunningServer near = RunningServer.start(Files.createDirectory(directory.resolve("near")), config ->
-                        config.withMasters(List.of(ofNear.address())));
+                        config.withMasters(List.of(nearMaster.address())));
                 RunningServer far = RunningServer.start(Files.createDirectory(directory.resolve("far")), config ->
-                        config.withMasters(List.of(ofFar.address())))) {
-            ofNear.everythingIsOn(far.address().http());
-            ofFar.everythingIsOn(near.address().http());
+                        config.withMasters(List.of(farMaster.address())))) {
+            nearMaster.setVolumeLocations(far.address().http());
+            farMaster.setVolumeLocations(near.address().http());
             near.allocate(4);
             far.allocate(5);
             near.put("/4,01637037d6?cm=true", manifest(chunk("5,01637037d6", 0, 5)).getBytes(StandardCharsets.UTF_8));

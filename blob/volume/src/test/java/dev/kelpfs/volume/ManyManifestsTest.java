@@ -30,11 +30,11 @@ class ManyManifestsTest {
     }
 
     @Test
-    void theMemoryOfAllManifestsIsLimited(TestDirectory directory) throws Exception {
-        Limits usual = Limits.DEFAULT;
+    void limitsTotalManifestMemory(TestDirectory directory) throws Exception {
+        Limits defaults = Limits.DEFAULT;
         Limits limits = new Limits(
-                usual.fileBytes(), 0, 0, usual.uploadWait(), usual.downloadWait(), usual.idle(), usual.bodyMemoryBytes(),
-                usual.pictureMemoryBytes(), 3000, 0, 0, 0);
+                defaults.fileBytes(), 0, 0, defaults.uploadWait(), defaults.downloadWait(), defaults.idle(), defaults.bodyMemoryBytes(),
+                defaults.imageMemoryBytes(), 3000, 0, 0, 0);
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withLimits(limits))) {
             server.allocate(3);
             server.put("/3,01637037d6", new byte[CHUNK_BYTES]);
@@ -47,12 +47,12 @@ class ManyManifestsTest {
                 slow.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
                 assertThat(slow.getInputStream().read()).isEqualTo('H');
 
-                HttpResponse<byte[]> refused = server.get(LONG);
-                assertThat(refused.statusCode()).isEqualTo(503);
-                assertThat(header(refused, "Retry-After")).isEqualTo("1");
+                HttpResponse<byte[]> rejected = server.get(LONG);
+                assertThat(rejected.statusCode()).isEqualTo(503);
+                assertThat(header(rejected, "Retry-After")).isEqualTo("1");
                 assertThat(server.get(SHORT).body()).as("a short manifest still fits").hasSize(CHUNK_BYTES);
             }
-            Await.until("the manifest's memory is released", Await.LONGEST,
+            Await.until("the manifest's memory is released", Await.MAX_TIMEOUT,
                     () -> server.get(LONG, "Range", "bytes=0-0").statusCode() == 206);
             for (int i = 0; i < 3; i++) {
                 assertThat(server.send("HEAD", LONG, new byte[0]).statusCode()).isEqualTo(200);

@@ -39,8 +39,8 @@ class NeedleCallsTest {
     private RunningServer server;
 
     @BeforeEach
-    void start(TestDirectory place) throws Exception {
-        directory = place.path();
+    void start(TestDirectory testDirectory) throws Exception {
+        directory = testDirectory.path();
         server = RunningServer.start(directory);
         server.allocate(3);
         server.allocate(4);
@@ -115,7 +115,7 @@ class NeedleCallsTest {
     }
 
     @Test
-    void aRepairLeavesWhatWasWrittenMeanwhile() throws Exception {
+    void repairPreservesConcurrentWrites() throws Exception {
         String file = "/4,01637037d6";
         int size = status(3, 1).getSize();
         ByteString old = read(3, 8, size);
@@ -166,9 +166,9 @@ class NeedleCallsTest {
         assertThatThrownBy(() -> write(4, 1, size - 1, blob)).hasMessageContaining("write needle blob");
         assertThatThrownBy(() -> write(4, 1, size, ByteString.EMPTY)).hasMessageContaining("too short");
         assertThatThrownBy(() -> write(4, 0, size, blob)).hasMessageContaining("needle id must not be 0");
-        byte[] damaged = blob.toByteArray();
-        damaged[1000] ^= 1;
-        assertThatThrownBy(() -> write(4, 1, size, ByteString.copyFrom(damaged))).hasMessageContaining("checksum");
+        byte[] corrupt = blob.toByteArray();
+        corrupt[1000] ^= 1;
+        assertThatThrownBy(() -> write(4, 1, size, ByteString.copyFrom(corrupt))).hasMessageContaining("checksum");
         assertThat(bytes(4)).isEqualTo(8);
         server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(4).build());
         assertThatThrownBy(() -> write(4, 1, size, blob)).hasMessageContaining("read-only");
@@ -179,7 +179,7 @@ class NeedleCallsTest {
      * replica.
      */
     @Test
-    void aDamagedRecordCanBeReplaced() throws Exception {
+    void replacesCorruptRecord() throws Exception {
         int size = status(3, 1).getSize();
         ByteString good = read(3, 8, size);
         try (FileChannel file = FileChannel.open(directory.resolve("3.dat"), StandardOpenOption.WRITE)) {

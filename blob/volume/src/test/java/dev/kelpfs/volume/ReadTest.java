@@ -52,7 +52,7 @@ class ReadTest {
     @ValueSource(strings = {
         FILE, FILE + ".txt", "/3/01637037d6", "/3/01637037d6.txt", "/3/01637037d6/name.txt", "/3%2C01637037d6"
     })
-    void everyFormOfTheUrlReadsTheFile(String path) throws Exception {
+    void acceptsAllUrlForms(String path) throws Exception {
         server.put(FILE, LETTERS);
 
         assertThat(server.get(path).body()).isEqualTo(LETTERS);
@@ -60,7 +60,7 @@ class ReadTest {
     }
 
     @Test
-    void theNameInTheUrlWins() throws Exception {
+    void nameInUrlTakesPrecedence() throws Exception {
         server.put(FILE, LETTERS);
 
         HttpResponse<byte[]> named = server.get("/3/01637037d6/other.css?dl=true");
@@ -74,7 +74,7 @@ class ReadTest {
         "'/invalid,needle', 400", "/not-a-vid/not-a-fid, 400", "/, 400", "/3, 400", "/a/b/c/d, 400", "/stats/counter, 400",
         "/metrics, 400", "'/4,01637037d6', 404", "'/3,02637037d6', 404", "'/3,01637037d7', 404"
     })
-    void whatNamesNoFileIsToldWhy(String path, int status) throws Exception {
+    void explainsInvalidOrMissingFileId(String path, int status) throws Exception {
         server.put(FILE, LETTERS);
 
         HttpResponse<byte[]> response = server.get(path);
@@ -100,7 +100,7 @@ class ReadTest {
         "bytes=0-10,5-15 | 200 | ''           | abcdefghijklmnop",
         "bytes=        | 200 | ''             | abcdefghijklmnop",
     })
-    void givesTheRangeAskedFor(String range, int status, String contentRange, String body) throws Exception {
+    void servesRequestedRange(String range, int status, String contentRange, String body) throws Exception {
         server.put(FILE, LETTERS);
 
         HttpResponse<byte[]> response = server.get(FILE, "Range", range);
@@ -113,12 +113,12 @@ class ReadTest {
     }
 
     @Test
-    void aDownloadIsResumedOnlyIfTheFileIsTheSame() throws Exception {
+    void resumesDownloadOnlyIfFileUnchanged() throws Exception {
         for (byte[] content : List.of("0123456789".getBytes(StandardCharsets.US_ASCII), new byte[3_000_000])) {
             server.put(FILE + "?ts=1700000000", content);
-            HttpResponse<byte[]> begun = server.get(FILE, "Range", "bytes=0-3");
-            String tag = header(begun, "ETag");
-            for (String same : List.of(tag, " " + tag, header(begun, "Last-Modified"))) {
+            HttpResponse<byte[]> partial = server.get(FILE, "Range", "bytes=0-3");
+            String tag = header(partial, "ETag");
+            for (String same : List.of(tag, " " + tag, header(partial, "Last-Modified"))) {
                 assertThat(server.get(FILE, "Range", "bytes=4-5", "If-Range", same).statusCode()).as(same).isEqualTo(206);
             }
             for (String other : List.of("\"12345678\"", "W/" + tag, "Tue, 14 Nov 2023 22:13:21 GMT", "x")) {
@@ -132,7 +132,7 @@ class ReadTest {
     }
 
     @Test
-    void givesSeveralRangesInOneBody() throws Exception {
+    void servesMultipartRanges() throws Exception {
         server.put(FILE, LETTERS, "Content-Type", "text/x");
 
         HttpResponse<byte[]> response = server.get(FILE, "Range", "bytes=0-1,4-5");
@@ -186,7 +186,7 @@ class ReadTest {
     }
 
     @Test
-    void aHeaderCannotBeInjected() throws Exception {
+    void preventsHeaderInjection() throws Exception {
         server.put(FILE, LETTERS);
 
         HttpResponse<byte[]> response = server.get(FILE + "?response-cache-control=a%0d%0aEvil:%20yes");
@@ -221,17 +221,17 @@ class ReadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2_000, 70_000, 600_000, 3_000_000})
-    void inflatesForClientsThatDoNotReadGzip(int bytes) throws Exception {
+    void inflatesForClientsWithoutGzipSupport(int bytes) throws Exception {
         byte[] plain = "a line of text that repeats\n".repeat(bytes / 28 + 1).getBytes(StandardCharsets.US_ASCII);
         // Start with random bytes so that the compressed form is also large.
         System.arraycopy(Seed.announced("inflates").bytes(bytes / 2), 0, plain, 0, bytes / 2);
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        ByteArrayOutputStream gzipped = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(gzipped)) {
             out.write(plain);
         }
         HttpResponse<byte[]> stored = server.postForm(FILE,
                 "Content-Disposition: form-data; name=\"file\"; filename=\"a.txt\"\r\nContent-Encoding: gzip",
-                packed.toByteArray());
+                gzipped.toByteArray());
         assertThat(text(stored)).contains("\"size\":" + plain.length);
 
         HttpResponse<byte[]> asGzip = server.get(FILE, "Accept-Encoding", "gzip");
@@ -266,7 +266,7 @@ class ReadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, 300_000, 3_000_000})
-    void neverGivesDamagedDataForAWholeFile(int bytes) throws Exception {
+    void fullReadNeverReturnsCorruptData(int bytes) throws Exception {
         byte[] data = Seed.announced("damage").bytes(bytes);
         server.put(FILE, data);
         server.put("/3,02637037d6", LETTERS);
@@ -291,7 +291,7 @@ class ReadTest {
     }
 
     @Test
-    void deletedFilesCanBeReadWhenAskedFor() throws Exception {
+    void readsDeletedFileOnRequest() throws Exception {
         server.put(FILE + "?ts=1700000000", LETTERS);
         server.delete(FILE);
 
@@ -303,14 +303,14 @@ class ReadTest {
     }
 
     @Test
-    void uncleanPathsAreSentToTheCleanOne() throws Exception {
+    void redirectsToNormalizedPath() throws Exception {
         HttpResponse<byte[]> response = server.get("//3,01637037d6?x=1");
         assertThat(response.statusCode()).isEqualTo(307);
         assertThat(header(response, "Location")).isEqualTo("/3,01637037d6?x=1");
     }
 
     @Test
-    void itsOwnPicturesNeedNoVolume() throws Exception {
+    void servesStaticImagesWithoutVolume() throws Exception {
         for (String path : new String[] {"/favicon.ico", "/seaweedfsstatic/seaweed50x50.png"}) {
             HttpResponse<byte[]> file = server.get(path, "Origin", "http://x");
             assertThat(file.statusCode()).as(path).isEqualTo(200);
@@ -323,7 +323,7 @@ class ReadTest {
     }
 
     @Test
-    void thePublicPortReadsOnly() throws Exception {
+    void publicPortIsReadOnly() throws Exception {
         server.put(FILE, LETTERS);
         server.close();
         server = RunningServer.start(directory, config -> config
@@ -333,9 +333,9 @@ class ReadTest {
         assertThat(server.send(port, "GET", FILE, new byte[0]).body()).isEqualTo(LETTERS);
         assertThat(server.send(port, "GET", "/favicon.ico", new byte[0]).statusCode()).isEqualTo(200);
         for (String method : new String[] {"POST", "DELETE", "PATCH", "PROPFIND"}) {
-            HttpResponse<byte[]> refused = server.send(port, method, FILE, LETTERS);
-            assertThat(refused.statusCode()).isEqualTo(405);
-            assertThat(text(refused)).contains("this port is read-only");
+            HttpResponse<byte[]> rejected = server.send(port, method, FILE, LETTERS);
+            assertThat(rejected.statusCode()).isEqualTo(405);
+            assertThat(text(rejected)).contains("this port is read-only");
         }
         assertThat(server.get(FILE).body()).isEqualTo(LETTERS);
         assertThat(header(server.send(port, "OPTIONS", FILE, new byte[0]), "Access-Control-Allow-Methods"))

@@ -55,14 +55,14 @@ class ReplicationTest {
     private RunningServer outside;
 
     @BeforeEach
-    void start(TestDirectory own) throws IOException {
-        directory = own;
+    void start(TestDirectory testDirectory) throws IOException {
+        directory = testDirectory;
         master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
         first = start("first", 0);
         second = start("second", ports.http());
         outside = start("outside", 0);
         for (RunningServer server : List.of(first, second)) server.allocate(3, "001", "");
-        bothAreKnown();
+        registerBothReplicas();
     }
 
     private RunningServer start(String name, int port) throws IOException {
@@ -77,8 +77,8 @@ class ReplicationTest {
                 .withListeners(new Listeners("127.0.0.1", port, 0, "127.0.0.1", OptionalInt.empty())));
     }
 
-    private void bothAreKnown() {
-        master.everythingIsOn(first.address().http(), second.address().http());
+    private void registerBothReplicas() {
+        master.setVolumeLocations(first.address().http(), second.address().http());
     }
 
     @AfterEach
@@ -91,7 +91,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aChunkThatIsMissingHereIsReadFromAnotherCopy() throws Exception {
+    void readsMissingChunkFromOtherReplica() throws Exception {
         String chunk = "/3,0c37037d61";
         byte[] data = "chunk".getBytes(StandardCharsets.US_ASCII);
         assertThat(first.put(chunk, data).statusCode()).isEqualTo(201);
@@ -108,8 +108,8 @@ class ReplicationTest {
         assertThat(text(gone)).contains("[404]").contains(chunk);
     }
 
-    private static Map<String, List<String>> headers(HttpResponse<byte[]> answer) {
-        Map<String, List<String>> headers = new TreeMap<>(answer.headers().map());
+    private static Map<String, List<String>> headers(HttpResponse<byte[]> response) {
+        Map<String, List<String>> headers = new TreeMap<>(response.headers().map());
         headers.remove("Date");
         headers.remove("date");
         headers.remove("X-Amz-Request-Id");
@@ -117,7 +117,7 @@ class ReplicationTest {
         return headers;
     }
 
-    private void areEqual(String path) throws Exception {
+    private void assertReplicasMatch(String path) throws Exception {
         HttpResponse<byte[]> one = first.get(path, "Accept-Encoding", "gzip");
         HttpResponse<byte[]> other = second.get(path, "Accept-Encoding", "gzip");
         assertThat(other.statusCode()).isEqualTo(one.statusCode());
@@ -131,13 +131,13 @@ class ReplicationTest {
     }
 
     @Test
-    void everythingAboutAFileIsCopied() throws Exception {
+    void replicatesContentAndMetadata() throws Exception {
         byte[] text = "many words ".repeat(1000).getBytes(StandardCharsets.US_ASCII);
         HttpResponse<byte[]> form = first.postForm(FILE + "?ts=1700000000&ttl=3d",
                 "Content-Disposition: form-data; name=\"file\"; filename=\"caf\u00e9 \\\"x\\\".txt\"\r\nContent-Type: text/x-own",
                 text, "Seaweed-Colour", "blue", "Seaweed-Two-Words", "a, b");
         assertThat(form.statusCode()).isEqualTo(201);
-        areEqual(FILE);
+        assertReplicasMatch(FILE);
         HttpResponse<byte[]> copy = second.get(FILE, "Accept-Encoding", "gzip");
         assertThat(header(copy, "Content-Encoding")).as("compressed once and replicated as is").isEqualTo("gzip");
         assertThat(header(copy, "Two-Words")).isEqualTo("a, b");
@@ -147,18 +147,18 @@ class ReplicationTest {
 
         assertThat(second.put("/3,0263703700?cm=true", "{\"name\":\"x\"}".getBytes(StandardCharsets.US_ASCII),
                 "Content-Type", "application/json").statusCode()).isEqualTo(201);
-        areEqual("/3,0263703700?cm=false");
+        assertReplicasMatch("/3,0263703700?cm=false");
         assertThat(first.put("/3,0363703700", new byte[] {1, 2}, "Content-Type", "application/octet-stream",
                 "Content-Disposition", "inline; filename=\"a.png\"").statusCode()).isEqualTo(201);
-        areEqual("/3,0363703700");
+        assertReplicasMatch("/3,0363703700");
         assertThat(first.put("/3,0463703700", new byte[0]).statusCode()).as("an empty file").isEqualTo(201);
-        areEqual("/3,0463703700");
+        assertReplicasMatch("/3,0463703700");
         assertThat(first.put("/3,01637037d6_5", new byte[] {9}).statusCode()).as("with a delta").isEqualTo(201);
-        areEqual("/3,01637037d6_5");
+        assertReplicasMatch("/3,01637037d6_5");
     }
 
     @Test
-    void largeFilesAndManyAtOnceAreCopied() throws Exception {
+    void replicatesLargeAndConcurrentUploads() throws Exception {
         byte[] large = new Seed(3).bytes(9 * MIB + 1);
         assertThat(first.put(FILE, large).statusCode()).isEqualTo(201);
         assertThat(second.get(FILE).body()).isEqualTo(large);
@@ -166,7 +166,7 @@ class ReplicationTest {
         assertThat(first.get("/3,0263703700").body()).isEqualTo(large);
 
         List<Thread> threads = new ArrayList<>();
-        List<String> wrong = Collections.synchronizedList(new ArrayList<>());
+        List<String> failures = Collections.synchronizedList(new ArrayList<>());
         for (int t = 0; t < 8; t++) {
             int from = 100 * (t + 1);
             RunningServer server = t % 2 == 0 ? first : second;
@@ -174,15 +174,15 @@ class ReplicationTest {
                 try {
                     for (int i = from; i < from + 50; i++) {
                         int status = server.put(path(i), new Seed(i).bytes(10 * i)).statusCode();
-                        if (status != 201) wrong.add(path(i) + " " + status);
+                        if (status != 201) failures.add(path(i) + " " + status);
                     }
                 } catch (IOException | InterruptedException failed) {
-                    wrong.add(failed.toString());
+                    failures.add(failed.toString());
                 }
             }));
         }
         for (Thread thread : threads) thread.join();
-        assertThat(wrong).isEmpty();
+        assertThat(failures).isEmpty();
         for (int t = 0; t < 8; t++) {
             for (int i = 100 * (t + 1); i < 100 * (t + 1) + 50; i++) {
                 assertThat(first.get(path(i)).body()).isEqualTo(new Seed(i).bytes(10 * i));
@@ -193,7 +193,7 @@ class ReplicationTest {
     }
 
     @Test
-    void smallFilesAreEqualInMessagesAndForms() throws Exception {
+    void smallFilesReplicateIdenticallyAsMessagesAndForms() throws Exception {
         String[][] heads = {
             {"Content-Type", "a/b"},
             {"Content-Type", "application/octet-stream", "Seaweed-Colour", "blue", "Seaweed-Two-Words", "a, b"},
@@ -204,21 +204,21 @@ class ReplicationTest {
             String query = i % 3 == 0 ? "?ttl=5d&ts=" + (1_700_000_000 + i) : "?ts=" + (1_700_000_000 + i);
             assertThat((i % 2 == 0 ? first : second).put(path(i) + query, new Seed(i).bytes(i * 40), heads[i % heads.length])
                     .statusCode()).isEqualTo(201);
-            areEqual(path(i));
+            assertReplicasMatch(path(i));
         }
         mark(second, true);
-        HttpResponse<byte[]> refused = first.put(path(100), new byte[] {1});
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains(second.address().http()).contains("volume 3 is read only");
+        HttpResponse<byte[]> rejected = first.put(path(100), new byte[] {1});
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains(second.address().http()).contains("volume 3 is read only");
     }
 
     /** A server that syncs every write never appends on an event loop. */
     @Test
-    void aServerThatSyncsEveryWriteTakesCopiesToo() throws Exception {
+    void replicatesToServerThatSyncsEveryWrite() throws Exception {
         try (RunningServer syncing = RunningServer.start(Files.createDirectories(directory.resolve("syncing")), plain ->
                 plain.withMasters(List.of(master.address())).withSyncsAlways(true))) {
             syncing.allocate(3, "001", "");
-            master.everythingIsOn(first.address().http(), syncing.address().http());
+            master.setVolumeLocations(first.address().http(), syncing.address().http());
             for (int i = 1; i <= 5; i++) {
                 byte[] content = new Seed(i).bytes(i * 10);
                 assertThat(first.put(path(i), content).statusCode()).isEqualTo(201);
@@ -228,11 +228,11 @@ class ReplicationTest {
     }
 
     @Test
-    void tokensAreAskedForByBothServers() throws Exception {
+    void bothServersVerifyTokens() throws Exception {
         SecuritySettings keys = new SecuritySettings(TokenSettings.of("secret", ""), TokenSettings.NONE, List.of("127.0.0.0/8"));
         try (RunningServer one = start("one", 0, keys); RunningServer other = start("other", 0, keys)) {
             for (RunningServer server : List.of(one, other)) server.allocate(3, "001", "");
-            master.everythingIsOn(one.address().http(), other.address().http());
+            master.setVolumeLocations(one.address().http(), other.address().http());
             for (int i = 1; i <= 20; i++) {
                 String token = Tokens.bearer("secret", path(i).substring(1));
                 assertThat(one.put(path(i), new byte[] {1}, "Authorization", token).statusCode()).isEqualTo(201);
@@ -243,12 +243,12 @@ class ReplicationTest {
         SecuritySettings otherKey = new SecuritySettings(TokenSettings.of("other", ""), TokenSettings.NONE, List.of());
         try (RunningServer one = start("three", 0, keys); RunningServer other = start("four", 0, otherKey)) {
             for (RunningServer server : List.of(one, other)) server.allocate(3, "001", "");
-            master.everythingIsOn(one.address().http(), other.address().http());
+            master.setVolumeLocations(one.address().http(), other.address().http());
             for (int i = 1; i <= 10; i++) {
-                HttpResponse<byte[]> refused = one.put(
+                HttpResponse<byte[]> rejected = one.put(
                         path(i), new byte[] {1}, "Authorization", Tokens.bearer("secret", path(i).substring(1)));
-                assertThat(refused.statusCode()).isEqualTo(500);
-                assertThat(text(refused)).contains(other.address().http()).contains("401").contains("wrong jwt");
+                assertThat(rejected.statusCode()).isEqualTo(500);
+                assertThat(text(rejected)).contains(other.address().http()).contains("401").contains("wrong jwt");
             }
         }
     }
@@ -258,14 +258,14 @@ class ReplicationTest {
     }
 
     @Test
-    void aDeadReplicaFailsTheWriteAndARetryMakesTheCopiesEqual() throws Exception {
+    void deadReplicaFailsWriteAndRetryReconciles() throws Exception {
         ServerAddress dead = second.address();
         byte[] small = new Seed(4).bytes(1000);
         assertThat(first.put(FILE, small).statusCode()).as("connections are warm").isEqualTo(201);
         second.close();
-        HttpResponse<byte[]> refused = first.put("/3,0263703700?ts=1700000000", small);
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains(dead.http());
+        HttpResponse<byte[]> rejected = first.put("/3,0263703700?ts=1700000000", small);
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains(dead.http());
         HttpResponse<byte[]> notDeleted = first.delete(FILE);
         assertThat(notDeleted.statusCode()).isEqualTo(500);
         assertThat(text(notDeleted)).contains("Deletion Failed").contains(dead.http());
@@ -278,17 +278,17 @@ class ReplicationTest {
         assertThat(first.delete(FILE).statusCode()).as("already deleted locally, now deleted on the replica").isEqualTo(202);
         assertThat(second.get(FILE).statusCode()).isEqualTo(404);
         assertThat(first.delete(FILE).statusCode()).as("deleted on all replicas").isEqualTo(404);
-        areEqual("/3,0263703700");
-        areEqual(FILE);
+        assertReplicasMatch("/3,0263703700");
+        assertReplicasMatch(FILE);
     }
 
     @Test
-    void aRetryAtTheOtherServerMakesTheCopiesEqualToo() throws Exception {
+    void retryOnOtherServerReconcilesReplicas() throws Exception {
         byte[] small = new Seed(5).bytes(1000);
         mark(second, true);
-        HttpResponse<byte[]> refused = first.put(FILE + "?ts=1700000000", small, "Content-Type", "a/b");
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains(second.address().http()).contains("read only");
+        HttpResponse<byte[]> rejected = first.put(FILE + "?ts=1700000000", small, "Content-Type", "a/b");
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains(second.address().http()).contains("read only");
         mark(second, false);
         assertThat(second.put(FILE + "?ts=1800000000", small, "Content-Type", "c/d").statusCode()).isEqualTo(201);
         HttpResponse<byte[]> one = first.get(FILE);
@@ -307,28 +307,28 @@ class ReplicationTest {
     }
 
     @Test
-    void nothingIsWrittenWhereCopiesAreMissing() throws Exception {
-        master.everythingIsOn(first.address().http());
-        HttpResponse<byte[]> refused = first.put(FILE, new byte[] {1});
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
+    void rejectsWriteToUnderReplicatedVolume() throws Exception {
+        master.setVolumeLocations(first.address().http());
+        HttpResponse<byte[]> rejected = first.put(FILE, new byte[] {1});
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
         assertThat(first.get(FILE).statusCode()).isEqualTo(404);
-        bothAreKnown();
+        registerBothReplicas();
         assertThat(first.put(FILE, new byte[] {1}).statusCode()).as("the location is looked up again").isEqualTo(201);
     }
 
     /** The volume requires two replicas, but the master knows only one. */
     @Test
-    void nothingIsWrittenWhereCopiesAreMissingThroughAThirdServerEither() throws Exception {
-        master.everythingIsOn(first.address().http());
-        HttpResponse<byte[]> refused = outside.put(FILE, new byte[] {1});
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
+    void rejectsForwardedWriteToUnderReplicatedVolume() throws Exception {
+        master.setVolumeLocations(first.address().http());
+        HttpResponse<byte[]> rejected = outside.put(FILE, new byte[] {1});
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
         assertThat(first.get(FILE + "?proxied=true").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void aDeleteReachesAllCopies() throws Exception {
+    void deleteReachesAllReplicas() throws Exception {
         first.put(FILE, new byte[] {1, 2, 3});
         assertThat(second.delete("/3,01637037d7").statusCode()).as("wrong cookie").isEqualTo(400);
         assertThat(first.get(FILE).statusCode()).isEqualTo(200);
@@ -337,10 +337,10 @@ class ReplicationTest {
     }
 
     @Test
-    void aServerWithoutTheVolumeForwardsUploadsAndReads() throws Exception {
+    void serverWithoutVolumeForwardsRequests() throws Exception {
         byte[] large = new Seed(6).bytes(3 * MIB);
         assertThat(outside.put(FILE, large, "Content-Type", "a/b").statusCode()).isEqualTo(201);
-        areEqual(FILE);
+        assertReplicasMatch(FILE);
         HttpResponse<byte[]> fetched = outside.get(FILE, "Origin", "http://elsewhere");
         assertThat(fetched.statusCode()).isEqualTo(200);
         assertThat(fetched.body()).isEqualTo(large);
@@ -363,18 +363,18 @@ class ReplicationTest {
         assertThat(outside.delete("/3,07637037d7").statusCode()).as("response from the server that holds the volume").isEqualTo(400);
         assertThat(header(second.get("/3,07637037d6"), "Owner")).isEqualTo("me");
 
-        master.everythingIsOn();
+        master.setVolumeLocations();
         HttpResponse<byte[]> nowhere = outside.put("/4,01637037d6", large);
         assertThat(nowhere.statusCode()).isEqualTo(500);
         assertThat(text(nowhere)).contains("volume 4 is not on this server");
     }
 
     @Test
-    void aFileThatIsDamagedHereIsReadFromAnotherCopy() throws Exception {
+    void readsCorruptFileFromOtherReplica() throws Exception {
         for (int bytes : new int[] {100, 300_000}) {
             byte[] data = new Seed(bytes).bytes(bytes);
             assertThat(first.put(path(bytes), data).statusCode()).isEqualTo(201);
-            damage(directory.resolve("first").resolve("3.dat"), data);
+            corrupt(directory.resolve("first").resolve("3.dat"), data);
             HttpResponse<byte[]> read = first.get(path(bytes));
             assertThat(read.statusCode()).isEqualTo(200);
             assertThat(read.body()).isEqualTo(data);
@@ -389,17 +389,17 @@ class ReplicationTest {
     }
 
     @Test
-    void aFileThatIsDamagedHereIsDeletedEverywhere() throws Exception {
+    void deletesCorruptFileOnAllReplicas() throws Exception {
         byte[] data = new Seed(9).bytes(100);
         first.put(FILE, data);
-        damage(directory.resolve("first").resolve("3.dat"), data);
+        corrupt(directory.resolve("first").resolve("3.dat"), data);
         assertThat(first.delete("/3,01637037d7").statusCode()).as("wrong cookie").isEqualTo(400);
         assertThat(first.delete(FILE).statusCode()).isEqualTo(202);
         assertThat(first.get(FILE).statusCode()).isEqualTo(404);
         assertThat(second.get(FILE).statusCode()).isEqualTo(404);
     }
 
-    private static void damage(Path volume, byte[] content) throws IOException {
+    private static void corrupt(Path volume, byte[] content) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(volume.toFile(), "rw")) {
             byte[] all = new byte[(int) file.length()];
             file.readFully(all);

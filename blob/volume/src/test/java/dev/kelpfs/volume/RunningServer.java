@@ -48,11 +48,11 @@ import java.util.random.RandomGenerator;
 /** A volume server with a real store on ephemeral loopback ports, plus client methods for driving it from tests. */
 public final class RunningServer implements AutoCloseable {
     /** Request timeout. Generous because some requests make the server inflate gigabytes while other tests run. */
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(3);
 
-    private final AtomicReference<Duration> clockAhead = new AtomicReference<>(Duration.ZERO);
-    private final InstantSource clock = () -> InstantSource.system().instant().plus(clockAhead.get());
-    private final AdvancedTicker ticker = new AdvancedTicker();
+    private final AtomicReference<Duration> clockOffset = new AtomicReference<>(Duration.ZERO);
+    private final InstantSource clock = () -> InstantSource.system().instant().plus(clockOffset.get());
+    private final AdvanceableTicker ticker = new AdvanceableTicker();
     private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime rpc = RpcRuntime.start(1, handlers);
     private final RpcChannels channels;
@@ -71,7 +71,7 @@ public final class RunningServer implements AutoCloseable {
             closeRuntimes();
             throw failed;
         }
-        channels = new RpcChannels(rpc, server.toOthers());
+        channels = new RpcChannels(rpc, server.clientTls());
     }
 
     /** Starts a standalone server without a master. */
@@ -101,7 +101,7 @@ public final class RunningServer implements AutoCloseable {
 
     /** Advances the server's wall clock. */
     public void advanceClock(Duration time) {
-        clockAhead.updateAndGet(ahead -> ahead.plus(time));
+        clockOffset.updateAndGet(ahead -> ahead.plus(time));
     }
 
     /** Advances the monotonic clock of the server's components. Connection timers are unaffected. */
@@ -142,7 +142,7 @@ public final class RunningServer implements AutoCloseable {
         call.onNext(ReceiveFileRequest.newBuilder().setInfo(info).build());
         call.onNext(ReceiveFileRequest.newBuilder().setFileContent(ByteString.copyFrom(content)).build());
         call.onCompleted();
-        return response.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+        return response.orTimeout(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** Returns the digest of one of the server's volumes. */
@@ -198,7 +198,7 @@ public final class RunningServer implements AutoCloseable {
     public HttpResponse<byte[]> send(int port, String method, String path, byte[] body, String... headers)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(LIMIT)
+                .timeout(REQUEST_TIMEOUT)
                 .method(method, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
         if (headers.length > 0) request.headers(headers);
         return client.send(request.build(), BodyHandlers.ofByteArray());
@@ -207,7 +207,7 @@ public final class RunningServer implements AutoCloseable {
     /** Sends a body with chunked transfer encoding, so that its length is not known in advance. */
     public HttpResponse<byte[]> putChunked(String path, InputStream body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.address().httpPort() + path))
-                .timeout(LIMIT).PUT(BodyPublishers.ofInputStream(() -> body)).build();
+                .timeout(REQUEST_TIMEOUT).PUT(BodyPublishers.ofInputStream(() -> body)).build();
         return client.send(request, BodyHandlers.ofByteArray());
     }
 
@@ -217,15 +217,15 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** Like {@link #raw(String)}, but half-closes the connection after sending. */
-    public String rawCut(String request) throws IOException {
+    public String rawThenHalfClose(String request) throws IOException {
         return raw(request, true);
     }
 
-    private String raw(String request, boolean cut) throws IOException {
+    private String raw(String request, boolean halfClose) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", server.address().httpPort())) {
-            socket.setSoTimeout((int) LIMIT.toMillis());
+            socket.setSoTimeout((int) REQUEST_TIMEOUT.toMillis());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
-            if (cut) socket.shutdownOutput();
+            if (halfClose) socket.shutdownOutput();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class ScrubTest {
     private static final int FILES = 3;
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
 
     private Path directory;
     private RunningServer server;
 
     @BeforeEach
-    void start(TestDirectory place) throws Exception {
-        directory = place.path();
+    void start(TestDirectory testDirectory) throws Exception {
+        directory = testDirectory.path();
         server = RunningServer.start(directory);
         for (int volume = 3; volume <= 5; volume++) {
             server.allocate(volume);
@@ -65,14 +65,14 @@ class ScrubTest {
         return server.admin().volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(volume).build()).getIsReadOnly();
     }
 
-    private void damage(String name, long at) throws IOException {
+    private void corrupt(String name, long at) throws IOException {
         try (FileChannel file = FileChannel.open(directory.resolve(name), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}), at);
         }
     }
 
     @Test
-    void soundVolumesAreCounted() {
+    void countsHealthyVolumes() {
         for (VolumeScrubMode mode : List.of(VolumeScrubMode.INDEX, VolumeScrubMode.LOCAL, VolumeScrubMode.FULL)) {
             ScrubVolumeResponse all = scrub(mode, true);
             assertThat(all.getTotalVolumes()).isEqualTo(3);
@@ -88,8 +88,8 @@ class ScrubTest {
     }
 
     @Test
-    void aBrokenVolumeIsNamedAndMarkedForGoodIfThatIsWanted() throws Exception {
-        damage("4.dat", 30);
+    void reportsCorruptVolumeAndPersistsReadOnlyOnRequest() throws Exception {
+        corrupt("4.dat", 30);
         assertThat(scrub(VolumeScrubMode.INDEX, false).getBrokenVolumeIdsList()).isEmpty();
         ScrubVolumeResponse found = scrub(VolumeScrubMode.FULL, false);
         assertThat(found.getTotalVolumes()).isEqualTo(3);
@@ -110,37 +110,37 @@ class ScrubTest {
 
     /** Covers the background scrub, which runs about once a week. */
     @Test
-    void damageIsFoundWithoutBeingAsked() throws Exception {
+    void backgroundScrubFindsCorruption() throws Exception {
         server.close();
         server = RunningServer.start(directory, config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
-        damage("4.dat", 30);
+        corrupt("4.dat", 30);
         server.advanceTicker(Duration.ofMinutes(11));
-        Await.until("the corrupt volume is counted", LIMIT, () -> damagedVolumesFound() >= 1);
-        damage("5.dat", 30);
+        Await.until("the corrupt volume is counted", TIMEOUT, () -> corruptVolumesFound() >= 1);
+        corrupt("5.dat", 30);
         server.advanceTicker(Duration.ofDays(8));
         // The first scrub may still be running and count volume 5 too. Volume 4 is counted once by each of the two
         // scrubs.
-        Duration[] passed = {Duration.ZERO};
-        Await.until("both are counted a week later", LIMIT, () -> {
+        Duration[] elapsed = {Duration.ZERO};
+        Await.until("both are counted a week later", TIMEOUT, () -> {
             // A third scrub, another week later, would count volume 4 again and mask a missed volume 5.
-            if (passed[0].toDays() < 5) {
+            if (elapsed[0].toDays() < 5) {
                 server.advanceTicker(Duration.ofMinutes(11));
-                passed[0] = passed[0].plusMinutes(11);
+                elapsed[0] = elapsed[0].plusMinutes(11);
             }
-            return damagedVolumesFound() >= 3;
+            return corruptVolumesFound() >= 3;
         });
     }
 
-    private double damagedVolumesFound() throws Exception {
+    private double corruptVolumesFound() throws Exception {
         String metrics = RunningServer.text(server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]));
         return metrics.lines().filter(line -> line.contains("scrub_volume_failures") && line.contains("BACKGROUND"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).sum();
     }
 
     @Test
-    void aModifiedIndexIsNoticed() throws IOException {
-        damage("5.idx", 24);
-        damage("3.idx", 48);
+    void detectsModifiedIndex() throws IOException {
+        corrupt("5.idx", 24);
+        corrupt("3.idx", 48);
         assertThat(scrub(VolumeScrubMode.INDEX, false).getBrokenVolumeIdsList()).containsExactlyInAnyOrder(3, 5);
     }
 }

@@ -28,16 +28,16 @@ class SecurityTest {
     private static final byte[] HELLO = "hello".getBytes(StandardCharsets.US_ASCII);
 
     @Test
-    void withKeysTokensAreRequired(TestDirectory directory) throws Exception {
+    void requiresTokensWhenKeysAreSet(TestDirectory directory) throws Exception {
         SecuritySettings keys = new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.NONE, List.of());
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(keys))) {
             server.allocate(3);
             String write = Tokens.signed("write", "3,01637037d6");
             String read = Tokens.signed("read", "3,01637037d6");
 
-            HttpResponse<byte[]> refused = server.put(FILE, HELLO);
-            assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(text(refused)).contains("missing jwt").contains("/dir/assign").contains("/dir/lookup?fileId=");
+            HttpResponse<byte[]> denied = server.put(FILE, HELLO);
+            assertThat(denied.statusCode()).isEqualTo(401);
+            assertThat(text(denied)).contains("missing jwt").contains("/dir/assign").contains("/dir/lookup?fileId=");
             HttpResponse<byte[]> wrong = server.put(FILE, HELLO, "Authorization", "Bearer " + read);
             assertThat(wrong.statusCode()).isEqualTo(401);
             assertThat(text(wrong)).contains("wrong jwt");
@@ -55,27 +55,27 @@ class SecurityTest {
     }
 
     @Test
-    void aTokenIsForTheIdsThatWereGivenWithIt(TestDirectory directory) throws Exception {
+    void tokenCoversOnlyAssignedIds(TestDirectory directory) throws Exception {
         SecuritySettings keys = new SecuritySettings(TokenSettings.of("write", ""), TokenSettings.NONE, List.of());
         TokenKey master = new TokenKey("write", 10, InstantSource.system());
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(keys))) {
             server.allocate(3);
             String three = "Bearer " + master.sign("3,01637037d6", 3);
-            String ofTheReference = Tokens.bearer("write", "3,01637037d6");
+            String seaweedToken = Tokens.bearer("write", "3,01637037d6");
             assertThat(server.put(FILE + "_2", HELLO, "Authorization", three).statusCode()).isEqualTo(201);
             assertThat(server.put(FILE + "_3", HELLO, "Authorization", three).statusCode()).isEqualTo(401);
-            assertThat(server.put(FILE + "_9999", HELLO, "Authorization", ofTheReference).statusCode()).isEqualTo(201);
-            assertThat(server.put(FILE + "_10000", HELLO, "Authorization", ofTheReference).statusCode()).isEqualTo(400);
+            assertThat(server.put(FILE + "_9999", HELLO, "Authorization", seaweedToken).statusCode()).isEqualTo(201);
+            assertThat(server.put(FILE + "_10000", HELLO, "Authorization", seaweedToken).statusCode()).isEqualTo(400);
         }
     }
 
     @Test
-    void theWhiteListGuardsWritesAndAdministration(TestDirectory directory) throws Exception {
+    void whiteListGuardsWritesAndAdminCalls(TestDirectory directory) throws Exception {
         SecuritySettings elsewhere = new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3"));
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(elsewhere))) {
-            HttpResponse<byte[]> refused = server.put(FILE, HELLO);
-            assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(refused.body()).isEmpty();
+            HttpResponse<byte[]> denied = server.put(FILE, HELLO);
+            assertThat(denied.statusCode()).isEqualTo(401);
+            assertThat(denied.body()).isEmpty();
             assertThat(server.delete(FILE).statusCode()).isEqualTo(401);
             assertThat(server.get(FILE).statusCode()).isEqualTo(404);
             assertThatThrownBy(() -> server.allocate(3)).hasMessageContaining("white list");
@@ -99,30 +99,30 @@ class SecurityTest {
     }
 
     @Test
-    void whiteListAndKeysChangeWhileItRunsAlsoIfThereWereNone(TestDirectory directory) throws Exception {
+    void reloadsWhiteListAndKeysEvenIfInitiallyUnset(TestDirectory directory) throws Exception {
         try (RunningServer server = RunningServer.start(directory.path())) {
             server.allocate(3);
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(201);
             assertThat(server.get("/ui/index.html").statusCode()).isEqualTo(200);
 
-            server.server().guardBy(new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.NONE, List.of()));
+            server.server().updateSecurity(new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.NONE, List.of()));
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(401);
             assertThat(server.get(FILE).statusCode()).isEqualTo(401);
             assertThat(server.get("/ui/index.html").statusCode()).isEqualTo(401);
             assertThat(server.get(FILE + "?jwt=" + Tokens.signed("read", "3,01637037d6")).body()).isEqualTo(HELLO);
 
-            server.server().guardBy(new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3")));
+            server.server().updateSecurity(new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3")));
             assertThat(server.get(FILE).body()).isEqualTo(HELLO);
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(401);
             assertThatThrownBy(() -> server.allocate(4)).hasMessageContaining("white list");
 
-            server.server().guardBy(SecuritySettings.OPEN);
+            server.server().updateSecurity(SecuritySettings.OPEN);
             assertThat(server.put(FILE, HELLO).statusCode()).isIn(201, 204);
         }
     }
 
     @Test
-    void pagesOfOtherSitesChangeNothingUnlessTheirOriginIsNamed(TestDirectory directory) throws Exception {
+    void deniesCrossSiteWritesUnlessOriginAllowed(TestDirectory directory) throws Exception {
         SecuritySettings named = new SecuritySettings(
                 TokenSettings.NONE, TokenSettings.NONE, List.of(), false, List.of("http://good.example"));
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(named))) {

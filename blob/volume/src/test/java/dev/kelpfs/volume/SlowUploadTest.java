@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class SlowUploadTest {
     private static final int MIB = 1 << 20;
-    private static final int COLLECTED_TOGETHER = 64 * MIB;
+    private static final int MAX_BUFFERED_BYTES = 64 * MIB;
 
     private RunningServer server;
 
@@ -31,7 +31,7 @@ class SlowUploadTest {
         Limits normal = Limits.DEFAULT;
         Limits small = new Limits(
                 normal.fileBytes(), 0, 0, normal.uploadWait(), normal.downloadWait(), normal.idle(), 8 * MIB,
-                normal.pictureMemoryBytes(), normal.manifestMemoryBytes(), 0, 0, 0);
+                normal.imageMemoryBytes(), normal.manifestMemoryBytes(), 0, 0, 0);
         server = RunningServer.start(directory.path(), config -> config.withLimits(small));
         server.allocate(3);
     }
@@ -42,22 +42,22 @@ class SlowUploadTest {
     }
 
     @Test
-    void aSlowUploadLosesItsMemoryToWaitingOnes() throws Exception {
+    void evictsSlowUploadWhenOthersWaitForMemory() throws Exception {
         byte[] file = new byte[3 * MIB];
         try (Socket slow = new Socket("127.0.0.1", server.address().httpPort())) {
             slow.getOutputStream().write(("PUT /3,0100000001 HTTP/1.1\r\nHost: x\r\nContent-Length: " + 5 * MIB + "\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
             // Send enough to keep the reservation for most of a minute, however busy the test machine is.
             slow.getOutputStream().write(new byte[2 * MIB]);
-            Await.until("upload memory is exhausted", Await.LONGEST, () -> put(file) == 503);
+            Await.until("upload memory is exhausted", Await.MAX_TIMEOUT, () -> put(file) == 503);
             server.advanceTicker(Duration.ofMinutes(2));
             CompletableFuture<Integer> other = CompletableFuture.supplyAsync(() -> put(file));
-            Await.until("the slow upload is rejected", Await.LONGEST, () -> {
+            Await.until("the slow upload is rejected", Await.MAX_TIMEOUT, () -> {
                 slow.getOutputStream().write('!');
                 return slow.getInputStream().available() > 0;
             });
-            String refusal = new String(slow.getInputStream().readNBytes(1000), StandardCharsets.US_ASCII);
-            assertThat(refusal).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1").contains("in smaller pieces");
+            String rejection = new String(slow.getInputStream().readNBytes(1000), StandardCharsets.US_ASCII);
+            assertThat(rejection).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1").contains("in smaller pieces");
             assertThat(other.get()).isEqualTo(201);
         }
         assertThat(server.get("/3,0100000001").statusCode()).isEqualTo(404);
@@ -70,7 +70,7 @@ class SlowUploadTest {
         try {
             // Fill the budget for concurrently buffered small bodies and the memory for larger uploads, then add a few
             // more.
-            for (int i = 0; i < COLLECTED_TOGETHER / bytes + 8 * MIB / bytes + 50; i++) {
+            for (int i = 0; i < MAX_BUFFERED_BYTES / bytes + 8 * MIB / bytes + 50; i++) {
                 Socket socket = new Socket("127.0.0.1", server.address().httpPort());
                 slow.add(socket);
                 socket.getOutputStream().write(("PUT /3," + Integer.toHexString(i + 1) + "00000001 HTTP/1.1\r\nHost: x\r\n"
@@ -78,11 +78,11 @@ class SlowUploadTest {
             }
             // The rejected upload is not always the last one, because the server reads from several connections
             // concurrently.
-            Socket refused = Await.value("one upload is rejected", Await.LONGEST, () -> {
+            Socket rejected = Await.value("one upload is rejected", Await.MAX_TIMEOUT, () -> {
                 for (Socket socket : slow) if (socket.getInputStream().available() >= 13) return Optional.of(socket);
                 return Optional.<Socket>empty();
             });
-            assertThat(new String(refused.getInputStream().readNBytes(13), StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 503 ");
+            assertThat(new String(rejected.getInputStream().readNBytes(13), StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 503 ");
             assertThat(server.put("/3,ffff00000001", new byte[1024]).statusCode()).as("a small upload still succeeds").isEqualTo(201);
         } finally {
             for (Socket socket : slow) socket.close();

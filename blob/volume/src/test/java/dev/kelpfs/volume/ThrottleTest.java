@@ -29,9 +29,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests throttling when in-flight uploads or downloads exceed their limits. */
 @ExtendWith(TestDirectories.class)
 class ThrottleTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     /** Longer than any test, so that a slow reader is never dropped while other requests are served. */
-    private static final Duration IDLE = Duration.ofMinutes(10);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
     private static final String FILE = "/3,01637037d6";
 
     @Test
@@ -46,7 +46,7 @@ class ThrottleTest {
                 assertThat(new String(slow.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)).contains(" 201 ");
             }
             // The slow upload counts against the limit until its response is being sent.
-            Await.until("uploads resume", LIMIT, () -> server.put("/3,02637037d6", data).statusCode() == 201);
+            Await.until("uploads resume", TIMEOUT, () -> server.put("/3,02637037d6", data).statusCode() == 201);
             assertThat(server.get(FILE).body()).isEqualTo(data);
         }
     }
@@ -61,7 +61,7 @@ class ThrottleTest {
             try (Socket slow = readSlowly(server)) {
                 assertThat(slow.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
             }
-            HttpResponse<byte[]> after = Await.value("reads resume", LIMIT, () -> {
+            HttpResponse<byte[]> after = Await.value("reads resume", TIMEOUT, () -> {
                 HttpResponse<byte[]> response = server.get("/3,02637037d6");
                 return response.statusCode() == 200 ? Optional.of(response) : Optional.empty();
             });
@@ -75,25 +75,25 @@ class ThrottleTest {
         RpcRuntime runtime = RpcRuntime.start(1, handlers);
         byte[] large = Seed.announced("copies").bytes(30_000_000);
         try (FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
-                RunningServer fetching = start(directory, "fetching", master, ReadMode.PROXY);
-                RunningServer sending = start(directory, "sending", master, ReadMode.REDIRECT)) {
-            fill(fetching, large);
-            fill(sending, large);
-            try (Socket one = readSlowly(fetching); Socket two = readSlowly(sending)) {
+                RunningServer proxying = start(directory, "fetching", master, ReadMode.PROXY);
+                RunningServer redirecting = start(directory, "sending", master, ReadMode.REDIRECT)) {
+            fill(proxying, large);
+            fill(redirecting, large);
+            try (Socket one = readSlowly(proxying); Socket two = readSlowly(redirecting)) {
                 try (RunningServer other = start(directory, "other", master, ReadMode.LOCAL)) {
                     fill(other, large);
-                    master.everythingIsOn(other.address().http());
-                    assertThat(fetching.get("/3,02637037d6").body()).containsExactly(1, 2, 3);
-                    assertThat(fetching.get("/3,02637037d6", "Range", "bytes=1-1").body()).containsExactly(2);
-                    HttpResponse<byte[]> sent = sending.get("/3,02637037d6?collection=c");
-                    assertThat(sent.statusCode()).isEqualTo(301);
-                    assertThat(header(sent, "Location"))
+                    master.setVolumeLocations(other.address().http());
+                    assertThat(proxying.get("/3,02637037d6").body()).containsExactly(1, 2, 3);
+                    assertThat(proxying.get("/3,02637037d6", "Range", "bytes=1-1").body()).containsExactly(2);
+                    HttpResponse<byte[]> redirect = redirecting.get("/3,02637037d6?collection=c");
+                    assertThat(redirect.statusCode()).isEqualTo(301);
+                    assertThat(header(redirect, "Location"))
                             .isEqualTo("http://" + other.address().http() + "/3,02637037d6?collection=c&proxied=true");
-                    assertThat(fetching.get("/3,02637037d7").statusCode()).as("the other replica reports a cookie mismatch").isEqualTo(404);
-                    assertThat(fetching.get("/3,09637037d6").statusCode()).as("a read of a missing file is not throttled").isEqualTo(404);
-                    assertThat(fetching.get("/x,01637037d6").statusCode()).isEqualTo(400);
+                    assertThat(proxying.get("/3,02637037d7").statusCode()).as("the other replica reports a cookie mismatch").isEqualTo(404);
+                    assertThat(proxying.get("/3,09637037d6").statusCode()).as("a read of a missing file is not throttled").isEqualTo(404);
+                    assertThat(proxying.get("/x,01637037d6").statusCode()).isEqualTo(400);
                 }
-                assertThat(fetching.get("/3,02637037d6").statusCode()).as("no other replica is available").isEqualTo(429);
+                assertThat(proxying.get("/3,02637037d6").statusCode()).as("no other replica is available").isEqualTo(429);
                 assertThat(one.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
                 assertThat(two.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
             }
@@ -105,7 +105,7 @@ class ThrottleTest {
 
     /** Starts an upload and withholds its body until another upload has been rejected. */
     private static Socket uploadSlowly(RunningServer server, byte[] data) throws Exception {
-        return Await.value("another upload is rejected", LIMIT, () -> {
+        return Await.value("another upload is rejected", TIMEOUT, () -> {
             Socket slow = connect(server);
             slow.getOutputStream().write(("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + data.length
                     + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
@@ -137,14 +137,14 @@ class ThrottleTest {
         Socket slow = connect(server);
         slow.getOutputStream().write(("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1));
-        Await.until("another read is rejected", LIMIT, () -> server.get("/3,02637037d6?proxied=true").statusCode() == 429);
+        Await.until("another read is rejected", TIMEOUT, () -> server.get("/3,02637037d6?proxied=true").statusCode() == 429);
         return slow;
     }
 
     private static Socket connect(RunningServer server) throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(16 << 10);
-        socket.setSoTimeout((int) LIMIT.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.connect(new InetSocketAddress("127.0.0.1", server.address().httpPort()));
         return socket;
     }
@@ -156,7 +156,7 @@ class ThrottleTest {
     private static Limits limits(long uploads, long downloads) {
         Duration timeout = Duration.ofMillis(200);
         return new Limits(
-                Limits.DEFAULT.fileBytes(), uploads, downloads, timeout, timeout, IDLE, Limits.DEFAULT.bodyMemoryBytes(),
-                Limits.DEFAULT.pictureMemoryBytes(), Limits.DEFAULT.manifestMemoryBytes(), 0, 0, 0);
+                Limits.DEFAULT.fileBytes(), uploads, downloads, timeout, timeout, IDLE_TIMEOUT, Limits.DEFAULT.bodyMemoryBytes(),
+                Limits.DEFAULT.imageMemoryBytes(), Limits.DEFAULT.manifestMemoryBytes(), 0, 0, 0);
     }
 }

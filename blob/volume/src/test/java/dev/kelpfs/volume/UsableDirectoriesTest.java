@@ -26,7 +26,7 @@ class UsableDirectoriesTest {
     }
 
     @Test
-    void aDiskThatFailsLeavesTheOthersWorking(TestDirectory directory) throws Exception {
+    void failedDiskDoesNotAffectOthers(TestDirectory directory) throws Exception {
         Path good = Files.createDirectory(directory.resolve("good"));
         Path other = directory.resolve("other");
         assertThatThrownBy(() -> start(other, good)).as("on first start, a missing directory may be a typo").hasMessageContaining("does not exist");

@@ -76,13 +76,13 @@ class VacuumTest {
         return server.admin().volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(3).build()).getVolumeSize();
     }
 
-    private void liveFilesAreThere() throws Exception {
+    private void assertLiveFilesIntact() throws Exception {
         for (int i = FILES / 2 + 1; i <= FILES; i++) assertThat(server.get(path(i)).body()).isEqualTo(content(i));
         assertThat(server.get(path(1)).statusCode()).isEqualTo(404);
     }
 
     @Test
-    void givesTheSpaceOfDeletedFilesBack() throws Exception {
+    void reclaimsSpaceOfDeletedFiles() throws Exception {
         assertThat(garbage()).isBetween(0.4, 0.6);
         long before = bytes();
         assertThat(compact(3)).as("too small for a progress report").isEmpty();
@@ -91,10 +91,10 @@ class VacuumTest {
         assertThat(committed.getIsReadOnly()).isFalse();
         assertThat(committed.getVolumeSize()).isEqualTo(bytes()).isLessThan(before * 2 / 3);
         assertThat(garbage()).isZero();
-        liveFilesAreThere();
+        assertLiveFilesIntact();
         assertThat(server.get(path(FILES + 1)).body()).as("written between compact and commit").isEqualTo(content(FILES + 1));
         cleanUp(3);
-        liveFilesAreThere();
+        assertLiveFilesIntact();
         int metrics = server.server().port("metrics").orElseThrow();
         assertThat(RunningServer.text(server.send(metrics, "GET", "/metrics", new byte[0]))).as("metric names used by SeaweedFS alerts")
                 .contains("SeaweedFS_volumeServer_vacuuming_compact_count{success=\"true\"} 1")
@@ -109,17 +109,17 @@ class VacuumTest {
         assertThatThrownBy(() -> commit(3)).isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("compact swap aborted: missing .cpd/.cpx");
         assertThat(bytes()).isEqualTo(before);
-        liveFilesAreThere();
+        assertLiveFilesIntact();
     }
 
     @Test
-    void unknownVolumesAndALeavingServerAreRefused() throws Exception {
+    void rejectsUnknownVolumeAndCommitDuringShutdown() throws Exception {
         assertThatThrownBy(() -> compact(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
         assertThatThrownBy(() -> commit(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
         assertThatThrownBy(() -> cleanUp(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
         compact(3);
         server.admin().volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance());
         assertThatThrownBy(() -> commit(3)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("shutting down");
-        liveFilesAreThere();
+        assertLiveFilesIntact();
     }
 }

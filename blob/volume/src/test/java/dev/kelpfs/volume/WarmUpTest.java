@@ -36,13 +36,13 @@ class WarmUpTest {
     private final AtomicInteger writes = new AtomicInteger();
 
     @Test
-    void filesAreStoredOfWhichNobodySeesAnything(TestDirectory directory) throws Exception {
+    void warmUpWritesLeaveNoTrace(TestDirectory directory) throws Exception {
         Path data = Files.createDirectory(directory.resolve("data"));
         Files.createFile(Files.createDirectory(data.resolve(".warm-up")).resolve("left by a killed server"));
         try (RunningServer server = RunningServer.start(
                 data, config -> config.withWarmsUp(true).withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)),
                 new ForwardingDisk(RealDisk.create(), CountingFile::new))) {
-            Await.until("files are stored", Await.LONGEST, () -> writes.get() >= WRITES);
+            Await.until("files are stored", Await.MAX_TIMEOUT, () -> writes.get() >= WRITES);
 
             assertThat(namesIn(data)).doesNotContain(".warm-up");
             byte[] metrics = server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]).body();
@@ -53,21 +53,21 @@ class WarmUpTest {
     }
 
     @Test
-    void nothingIsSentWhileUsersSendRequests(TestDirectory directory) throws Exception {
-        AtomicBoolean asked = new AtomicBoolean();
+    void skipsWarmUpUnderClientLoad(TestDirectory directory) throws Exception {
+        AtomicBoolean polled = new AtomicBoolean();
         AtomicBoolean served = new AtomicBoolean();
         StoreEnvironment environment = new StoreEnvironment(
                 RealDisk.create(), InstantSource.system(), Ticker.system(), RandomGenerator.of("L64X128MixRandom"));
-        LongSupplier requestsOfUsers = () -> {
-            asked.set(true);
+        LongSupplier clientRequests = () -> {
+            polled.set(true);
             return 1_000;
         };
-        try (WarmUp warmUp = new WarmUp(environment, requestsOfUsers, (store, socket) -> {
+        try (WarmUp warmUp = new WarmUp(environment, clientRequests, (store, socket) -> {
             served.set(true);
             throw new IOException("not expected");
         })) {
             warmUp.start(directory.resolve("."));
-            Await.until("the client request count is checked", Await.LONGEST, asked::get);
+            Await.until("the client request count is checked", Await.MAX_TIMEOUT, polled::get);
         }
         assertThat(served).isFalse();
     }

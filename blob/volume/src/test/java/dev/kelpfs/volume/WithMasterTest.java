@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests the interaction between a volume server and its master. */
 @ExtendWith(TestDirectories.class)
 class WithMasterTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final String FILE = "/3,01637037d6";
     private static final byte[] HELLO = "hello".getBytes(StandardCharsets.US_ASCII);
     private static final long SIZE_LIMIT = 1L << 30;
@@ -71,10 +71,10 @@ class WithMasterTest {
     }
 
     @Test
-    void announcesItselfAndItsVolumes(TestDirectory directory) throws Exception {
-        try (RunningServer alone = RunningServer.start(directory.path())) {
-            alone.allocate(3);
-            alone.put(FILE, HELLO);
+    void registersItselfAndItsVolumes(TestDirectory directory) throws Exception {
+        try (RunningServer standalone = RunningServer.start(directory.path())) {
+            standalone.allocate(3);
+            standalone.put(FILE, HELLO);
         }
         try (RunningServer server = RunningServer.start(directory.path(), config -> config
                 .withMasters(List.of(master.address())).withIdentity(ServerIdentity.NONE.in("dc1", "rack1")))) {
@@ -100,17 +100,17 @@ class WithMasterTest {
     }
 
     @Test
-    void aLeaderOfAnotherClusterIsRefusedAndItsStatusSaysSo(TestDirectory directory) throws Exception {
+    void rejectsForeignLeaderAndReportsItInStatus(TestDirectory directory) throws Exception {
         Files.writeString(directory.path().resolve(".kelp-masters"), "cluster a\n");
-        master.says("b", master.address(), master.address());
+        master.advertise("b", master.address(), master.address());
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
-            Await.until("the status reports both clusters", LIMIT, () -> {
-                master.tell();
+            Await.until("the status reports both clusters", TIMEOUT, () -> {
+                master.publishView();
                 String status = new String(server.get("/status").body(), StandardCharsets.UTF_8);
                 return status.contains("\"RefusedMaster\":\"master " + master.address().http() + " leads cluster b")
                         && status.contains("belongs to cluster a") && status.contains(".kelp-masters");
             });
-            master.tell();
+            master.publishView();
             assertThat(new String(server.get("/ui/index.html").body(), StandardCharsets.UTF_8)).contains("Master rejected: ").contains("cluster b");
             assertThat(server.get("/readyz").statusCode()).as("readiness depends only on local state").isEqualTo(200);
             assertThat(master.unreadHeartbeats()).isZero();
@@ -131,11 +131,11 @@ class WithMasterTest {
     }
 
     @Test
-    void newVolumesAreReportedAtOnce(TestDirectory directory) throws Exception {
+    void reportsNewVolumesImmediately(TestDirectory directory) throws Exception {
         try (RunningServer server = start(directory, ReadMode.LOCAL)) {
             server.allocate(3);
-            Heartbeat made = master.next("the new volume is reported", beat -> beat.getNewVolumesCount() > 0);
-            assertThat(made.getNewVolumesList()).singleElement().satisfies(volume -> {
+            Heartbeat created = master.next("the new volume is reported", beat -> beat.getNewVolumesCount() > 0);
+            assertThat(created.getNewVolumesList()).singleElement().satisfies(volume -> {
                 assertThat(volume.getId()).isEqualTo(3);
                 assertThat(volume.getVersion()).isEqualTo(3);
             });
@@ -154,18 +154,18 @@ class WithMasterTest {
     }
 
     @Test
-    void aStoppingServerDeregisters(TestDirectory directory) throws Exception {
+    void deregistersOnShutdown(TestDirectory directory) throws Exception {
         RunningServer server = start(directory, ReadMode.LOCAL);
         server.close();
 
-        Heartbeat farewell = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
-        assertThat(farewell.getMaxVolumeCountsList()).isEmpty();
+        Heartbeat deregistration = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
+        assertThat(deregistration.getMaxVolumeCountsList()).isEmpty();
         assertThat(master.nextEnd()).isEqualTo("closed");
     }
 
     /** The pre-stop delay counts from deregistration, because other servers in the same process may stop first. */
     @Test
-    void aStoppingServerThatIsAlwaysBusyServesNoLongerThanItsPause(TestDirectory directory) throws Exception {
+    void busyServerStopsAfterPreStopDelay(TestDirectory directory) throws Exception {
         RunningServer server = RunningServer.start(directory.path(), config -> config
                 .withMasters(List.of(master.address())).withPreStop(Duration.ofHours(1)));
         master.next();
@@ -201,12 +201,12 @@ class WithMasterTest {
     @Test
     void readsAreRedirected(TestDirectory directory) throws Exception {
         try (RunningServer server = start(directory, ReadMode.REDIRECT)) {
-            master.everythingIsOn("127.0.0.2:8080");
+            master.setVolumeLocations("127.0.0.2:8080");
             HttpResponse<byte[]> redirect = server.get("/9,01637037d6_1.jpg?collection=a%20b&width=20");
             assertThat(redirect.statusCode()).isEqualTo(301);
             assertThat(header(redirect, "Location"))
                     .isEqualTo("http://127.0.0.2:8080/9,01637037d6_1.jpg?collection=a%20b&width=20&proxied=true");
-            master.everythingIsOn(server.address().http());
+            master.setVolumeLocations(server.address().http());
             assertThat(server.get("/10,01637037d6").statusCode()).as("this server is the only listed location").isEqualTo(404);
         }
     }

@@ -51,7 +51,7 @@ class WriteTest {
     }
 
     @Test
-    void storesAFormAndSaysWhatItStored() throws Exception {
+    void storesFormAndReturnsMetadata() throws Exception {
         String part = "Content-Disposition: form-data; name=\"f\"; filename=\"C:\\\\x\\\\a.png\"\r\nContent-Type: image/png";
         HttpResponse<byte[]> stored = server.postForm(FILE, part, HELLO);
 
@@ -66,7 +66,7 @@ class WriteTest {
     }
 
     @Test
-    void indentsWhenAsked() throws Exception {
+    void prettyPrintsOnRequest() throws Exception {
         assertThat(text(server.put(FILE + "?pretty=y", HELLO)))
                 .isEqualTo("{\n  \"name\": \"3,01637037d6\",\n  \"size\": 5,\n  \"eTag\": \"9a71bb4c\"\n}");
         assertThat(text(server.put("/3,bad?pretty=y", HELLO))).startsWith("{\n  \"error\": \"");
@@ -89,7 +89,7 @@ class WriteTest {
     }
 
     @Test
-    void takesTheFirstPartWithAFileName() throws Exception {
+    void storesFirstPartWithFileName() throws Exception {
         String body = "--xyz\r\nContent-Disposition: form-data; name=\"field\"\r\n\r\nvalue\r\n"
                 + "--xyz\r\nContent-Disposition: form-data; name=\"file\"; filename*=utf-8''h%C3%B6hle.bin\r\n\r\n"
                 + "hello\r\n--xyz--\r\n";
@@ -101,7 +101,7 @@ class WriteTest {
     }
 
     @Test
-    void theSameContentAgainChangesNothing() throws Exception {
+    void identicalUploadIsNoOp() throws Exception {
         server.put(FILE, HELLO);
 
         HttpResponse<byte[]> again = server.put(FILE, HELLO);
@@ -114,7 +114,7 @@ class WriteTest {
 
     /** Regression test: an acknowledged file was lost because it kept the short TTL of the previous write. */
     @Test
-    void theSameBytesWithAnotherLifeAreAnotherFile() throws Exception {
+    void rewritesIdenticalContentWithDifferentTtl() throws Exception {
         assertThat(server.put(FILE + "?ttl=1m", HELLO).statusCode()).isEqualTo(201);
         assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(201);
         server.put("/3,02637037d6?ttl=3m", HELLO);
@@ -126,7 +126,7 @@ class WriteTest {
     }
 
     @Test
-    void anEmptyFileIsSaidToBeEmptyAndKeepsNothingElse() throws Exception {
+    void emptyFileStoresNoMetadata() throws Exception {
         HttpResponse<byte[]> stored = server.postForm(FILE, "Content-Disposition: form-data; name=\"f\"; filename=\"a.png\"", new byte[0]);
         assertThat(text(stored)).isEqualTo("{\"size\":0,\"eTag\":\"00000000\"}");
         assertThat(server.put(FILE, new byte[0], "Seaweed-Owner", "me").statusCode()).isEqualTo(400);
@@ -143,27 +143,27 @@ class WriteTest {
         "'' | Content-Encoding: gzip | 400", "'' | Content-Range: bytes 0-4/10 | 400",
         "'' | If-None-Match: * | 501", "'' | If-Match: \"9a71bb4c\" | 501", "'' | If-Unmodified-Since: Tue, 14 Nov 2023 22:13:20 GMT | 501",
     })
-    void whatCannotBeDoneIsRefused(String query, String header, int status) throws Exception {
+    void rejectsUnsupportedOptions(String query, String header, int status) throws Exception {
         String[] given = header.split(": ", 2);
-        HttpResponse<byte[]> refused = server.put(FILE + query, HELLO, given[0], given[1]);
-        assertThat(refused.statusCode()).as(text(refused)).isEqualTo(status);
+        HttpResponse<byte[]> rejected = server.put(FILE + query, HELLO, given[0], given[1]);
+        assertThat(rejected.statusCode()).as(text(rejected)).isEqualTo(status);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
         assertThat(server.put(FILE + "?collection=&replication=000&fsync=1", HELLO).statusCode()).as("matching parameters are accepted").isEqualTo(201);
     }
 
     @Test
-    void aFileThatIsNotThereAndAVolumeThatIsNotDifferInTheirReason() throws Exception {
+    void distinguishesMissingFileFromMissingVolume() throws Exception {
         assertThat(text(server.get(FILE))).contains("volume 3 has no file with this id");
         assertThat(text(server.get("/9,01637037d6"))).contains("volume 9 is not on this server");
     }
 
     @Test
-    void anotherCookieDoesNotOverwrite() throws Exception {
+    void wrongCookieDoesNotOverwrite() throws Exception {
         server.put(FILE, HELLO);
 
-        HttpResponse<byte[]> refused = server.put("/3,01637037d7", "other".getBytes(StandardCharsets.US_ASCII));
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains("mismatching cookie 637037d7: the key belongs to another file; request a new file id from a master");
+        HttpResponse<byte[]> rejected = server.put("/3,01637037d7", "other".getBytes(StandardCharsets.US_ASCII));
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains("mismatching cookie 637037d7: the key belongs to another file; request a new file id from a master");
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
     }
 
@@ -182,31 +182,31 @@ class WriteTest {
         "PUT  | /3/01637037d6 | ''                                        | bad key",
         "POST | /3,01637037d6 | multipart/form-data; boundary=other       | ''",
     })
-    void badUploadsAreTheClientsFault(String method, String path, String type, String reason) throws Exception {
+    void malformedUploadsAreClientErrors(String method, String path, String type, String reason) throws Exception {
         String head = type.isEmpty() ? "" : "Content-Type: " + type + "\r\n";
-        String answer = server.raw(method + " " + path + " HTTP/1.1\r\nHost: x\r\n" + head
+        String response = server.raw(method + " " + path + " HTTP/1.1\r\nHost: x\r\n" + head
                 + "Content-Length: 5\r\nConnection: close\r\n\r\nhello");
 
-        assertThat(answer).startsWith("HTTP/1.1 400 ").contains("application/json").contains("{\"error\":\"").contains(reason);
+        assertThat(response).startsWith("HTTP/1.1 400 ").contains("application/json").contains("{\"error\":\"").contains(reason);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
     }
 
     @Test
-    void aTruncatedBodyStoresNothing() throws Exception {
-        server.rawCut("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: 50\r\n\r\nhello");
-        server.rawCut("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: 500000\r\n\r\nhello");
-        server.rawCut("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n");
+    void truncatedBodyStoresNothing() throws Exception {
+        server.rawThenHalfClose("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: 50\r\n\r\nhello");
+        server.rawThenHalfClose("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: 500000\r\n\r\nhello");
+        server.rawThenHalfClose("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n");
         byte[] form = RunningServer.form(PLAIN_PART, HELLO);
-        byte[] cut = Arrays.copyOf(form, form.length - 8);
-        HttpResponse<byte[]> answer = server.send("POST", FILE, cut, "Content-Type", "multipart/form-data; boundary=xyz");
+        byte[] truncated = Arrays.copyOf(form, form.length - 8);
+        HttpResponse<byte[]> response = server.send("POST", FILE, truncated, "Content-Type", "multipart/form-data; boundary=xyz");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(response.statusCode()).isEqualTo(400);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {10, 200_000})
-    void checksTheSumThatTheClientNames(int bytes) throws Exception {
+    void verifiesContentMd5(int bytes) throws Exception {
         byte[] data = Seed.announced("md5").bytes(bytes);
         String md5 = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(data));
 
@@ -222,7 +222,7 @@ class WriteTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 300_000})
-    void refusesFilesOverTheLimit(int limit) throws Exception {
+    void rejectsFilesOverSizeLimit(int limit) throws Exception {
         server.close();
         server = RunningServer.start(directory, config -> config.withLimits(config.limits().withFileBytes(limit)));
         byte[] data = Seed.announced("limit").bytes(limit + 1);
@@ -241,11 +241,11 @@ class WriteTest {
                 FILE, lines, "Content-Type", "text/plain", "seaweed-owner", "me", "Seaweed-b-C", "<1>");
         assertThat(text(stored)).contains("\"size\":" + lines.length);
 
-        HttpResponse<byte[]> packed = server.get(FILE, "Accept-Encoding", "br, gzip");
-        assertThat(header(packed, "Content-Encoding")).isEqualTo("gzip");
-        assertThat(packed.body().length).isLessThan(lines.length / 5);
-        assertThat(header(packed, "Owner")).isEqualTo("me");
-        assertThat(header(packed, "B-C")).isEqualTo("<1>");
+        HttpResponse<byte[]> gzipped = server.get(FILE, "Accept-Encoding", "br, gzip");
+        assertThat(header(gzipped, "Content-Encoding")).isEqualTo("gzip");
+        assertThat(gzipped.body().length).isLessThan(lines.length / 5);
+        assertThat(header(gzipped, "Owner")).isEqualTo("me");
+        assertThat(header(gzipped, "B-C")).isEqualTo("<1>");
         assertThat(server.get(FILE).body()).isEqualTo(lines);
         server.put("/3,02637037d6?type=replicate", lines, "Content-Type", "text/plain");
         assertThat(header(server.get("/3,02637037d6", "Accept-Encoding", "gzip"), "Content-Encoding")).isEmpty();
@@ -253,7 +253,7 @@ class WriteTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"POST", "PUT"})
-    void aFileThatIsSentAsCurlAndWgetDoByDefaultIsStoredAsItIs(String method) throws Exception {
+    void storesFormUrlEncodedBodyVerbatim(String method) throws Exception {
         for (String type : List.of("application/x-www-form-urlencoded", "Application/X-WWW-Form-URLEncoded")) {
             for (byte[] data : List.of("a=b".getBytes(StandardCharsets.US_ASCII), "100%; no form".getBytes(StandardCharsets.US_ASCII),
                     new byte[3_000_000])) {
@@ -267,13 +267,13 @@ class WriteTest {
     }
 
     @Test
-    void aReadOnlyVolumeTakesNothing() throws Exception {
+    void readOnlyVolumeRejectsWritesAndDeletes() throws Exception {
         server.put(FILE, HELLO);
         server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
 
-        HttpResponse<byte[]> refused = server.put("/3,02637037d6", HELLO);
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains("failed to write to local disk: volume 3 is read only");
+        HttpResponse<byte[]> rejected = server.put("/3,02637037d6", HELLO);
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains("failed to write to local disk: volume 3 is read only");
         HttpResponse<byte[]> kept = server.delete(FILE);
         assertThat(kept.statusCode()).isEqualTo(500);
         assertThat(text(kept)).contains("Deletion Failed: volume 3 is read only");
@@ -292,9 +292,9 @@ class WriteTest {
         byte[] rows = Files.readAllBytes(indexes.resolve("4.idx"));
         Files.write(indexes.resolve("4.idx"), ByteBuffer.wrap(rows).putLong(0, 9).array());
         server = RunningServer.start(directory, config -> config.withIndexDirectory(Optional.of(indexes)));
-        for (HttpResponse<byte[]> refused : List.of(server.put("/4,02637037d6", HELLO), server.delete("/4,03637037d6"))) {
-            assertThat(refused.statusCode()).isEqualTo(500);
-            assertThat(text(refused)).contains("read only", "4.dat", "4.idx").doesNotContain(directory.toString(), "indexes");
+        for (HttpResponse<byte[]> rejected : List.of(server.put("/4,02637037d6", HELLO), server.delete("/4,03637037d6"))) {
+            assertThat(rejected.statusCode()).isEqualTo(500);
+            assertThat(text(rejected)).contains("read only", "4.dat", "4.idx").doesNotContain(directory.toString(), "indexes");
         }
     }
 
@@ -302,9 +302,9 @@ class WriteTest {
     void replicatedVolumesAreNotWrittenWithoutTheirReplicas() throws Exception {
         server.allocate(4, "001", "");
 
-        HttpResponse<byte[]> refused = server.put("/4,01637037d6", HELLO);
-        assertThat(refused.statusCode()).isEqualTo(500);
-        assertThat(text(refused)).contains("replication");
+        HttpResponse<byte[]> rejected = server.put("/4,01637037d6", HELLO);
+        assertThat(rejected.statusCode()).isEqualTo(500);
+        assertThat(text(rejected)).contains("replication");
         assertThat(server.get("/4,01637037d6").statusCode()).isEqualTo(404);
         assertThat(server.put("/4,01637037d6?type=replicate", HELLO).statusCode()).isEqualTo(201);
         assertThat(server.delete("/4,01637037d6").statusCode()).isEqualTo(500);

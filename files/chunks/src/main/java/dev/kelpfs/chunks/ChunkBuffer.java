@@ -9,10 +9,10 @@ import java.util.Arrays;
  * memory is available, the chunk is cut short. Not thread-safe. Close it once the chunk is stored.
  */
 final class ChunkBuffer implements AutoCloseable {
-    private static final int FIRST_BYTES = 64 << 10;
-    private static final int GROWTH = 8;
+    private static final int INITIAL_BYTES = 64 << 10;
+    private static final int GROWTH_FACTOR = 8;
 
-    private final int mostBytes;
+    private final int maxBytes;
     private final ChunkMemory.Share share;
     private byte[] bytes;
     private int length;
@@ -23,13 +23,13 @@ final class ChunkBuffer implements AutoCloseable {
      * @param maxBytes the maximum chunk size
      * @param expectedBytes the remaining stream length, or -1 if unknown
      */
-    ChunkBuffer(ChunkMemory memory, int mostBytes, long expectedBytes) throws IOException {
-        this.mostBytes = mostBytes;
+    ChunkBuffer(ChunkMemory memory, int maxBytes, long expectedBytes) throws IOException {
+        this.maxBytes = maxBytes;
         // Allocate one extra byte so that end of stream is detected without growing.
-        long first = expectedBytes < 0 ? FIRST_BYTES : Math.min(FIRST_BYTES, expectedBytes + 1);
-        int firstBytes = (int) Math.min(mostBytes, first);
-        this.share = memory.take(firstBytes);
-        this.bytes = new byte[firstBytes];
+        long first = expectedBytes < 0 ? INITIAL_BYTES : Math.min(INITIAL_BYTES, expectedBytes + 1);
+        int initialBytes = (int) Math.min(maxBytes, first);
+        this.share = memory.acquire(initialBytes);
+        this.bytes = new byte[initialBytes];
     }
 
     /**
@@ -62,7 +62,7 @@ final class ChunkBuffer implements AutoCloseable {
     }
 
     private boolean grow() {
-        int larger = (int) Math.min(mostBytes, (long) bytes.length * GROWTH);
+        int larger = (int) Math.min(maxBytes, (long) bytes.length * GROWTH_FACTOR);
         if (larger == bytes.length || !share.tryGrow(larger)) return false;
         bytes = Arrays.copyOf(bytes, larger);
         return true;

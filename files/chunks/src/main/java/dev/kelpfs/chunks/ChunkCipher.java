@@ -55,8 +55,8 @@ final class ChunkCipher {
         System.arraycopy(stored, 0, nonce, 0, NONCE_BYTES);
         try {
             return cipher(Cipher.DECRYPT_MODE, key, nonce).doFinal(stored, NONCE_BYTES, stored.length - NONCE_BYTES);
-        } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-            throw new IOException("data was modified or encrypted with a different key", damaged);
+        } catch (GeneralSecurityException | IllegalArgumentException corrupt) {
+            throw new IOException("data was modified or encrypted with a different key", corrupt);
         }
     }
 

@@ -48,17 +48,17 @@ final class ChunkContents {
             InputStream in = chunk.getCipherKey().isEmpty()
                     ? store.open(idOf(chunk), offset, length) : decrypted(chunk, offset, length);
             handedOver = true;
-            return new Shared(in, share);
+            return new ShareReleasingStream(in, share);
         } finally {
             if (!handedOver) share.close();
         }
     }
 
     /** A stream that releases its memory share when closed. */
-    private static final class Shared extends FilterInputStream {
+    private static final class ShareReleasingStream extends FilterInputStream {
         private final ChunkMemory.Share share;
 
-        Shared(InputStream in, ChunkMemory.Share share) {
+        ShareReleasingStream(InputStream in, ChunkMemory.Share share) {
             super(in);
             this.share = share;
         }
@@ -72,30 +72,30 @@ final class ChunkContents {
     }
 
     /** Reads an entire chunk of unknown length. */
-    byte[] readAll(FileChunk chunk, int mostBytes) throws IOException {
-        byte[] stored = read(idOf(chunk), mostBytes);
-        return chunk.getCipherKey().isEmpty() ? stored : clear(chunk, stored, mostBytes);
+    byte[] readAll(FileChunk chunk, int maxBytes) throws IOException {
+        byte[] stored = read(idOf(chunk), maxBytes);
+        return chunk.getCipherKey().isEmpty() ? stored : decode(chunk, stored, maxBytes);
     }
 
     private InputStream decrypted(FileChunk chunk, long offset, long length) throws IOException {
-        byte[] content = clear(chunk, read(idOf(chunk), (int) chunk.getSize() + SLACK_BYTES), chunk.getSize());
+        byte[] content = decode(chunk, read(idOf(chunk), (int) chunk.getSize() + SLACK_BYTES), chunk.getSize());
         int from = (int) Math.min(offset, content.length);
         return new ByteArrayInputStream(content, from, (int) Math.min(length, content.length - from));
     }
 
-    private static byte[] clear(FileChunk chunk, byte[] stored, long mostBytes) throws IOException {
+    private static byte[] decode(FileChunk chunk, byte[] stored, long maxBytes) throws IOException {
         try {
             byte[] content = ChunkCipher.decrypt(stored, chunk.getCipherKey().toByteArray());
-            return chunk.getIsCompressed() ? Compression.inflate(content, mostBytes) : content;
-        } catch (IOException damaged) {
-            throw new IOException("failed to decrypt chunk " + chunk.getFileId() + ": " + damaged.getMessage(), damaged);
+            return chunk.getIsCompressed() ? Compression.inflate(content, maxBytes) : content;
+        } catch (IOException corrupt) {
+            throw new IOException("failed to decrypt chunk " + chunk.getFileId() + ": " + corrupt.getMessage(), corrupt);
         }
     }
 
-    private byte[] read(FileId id, int mostBytes) throws IOException {
-        try (InputStream in = store.open(id, 0, mostBytes + 1L)) {
-            byte[] stored = in.readNBytes(mostBytes + 1);
-            if (stored.length > mostBytes) throw new IOException("chunk " + id + " is larger than " + mostBytes + " bytes");
+    private byte[] read(FileId id, int maxBytes) throws IOException {
+        try (InputStream in = store.open(id, 0, maxBytes + 1L)) {
+            byte[] stored = in.readNBytes(maxBytes + 1);
+            if (stored.length > maxBytes) throw new IOException("chunk " + id + " is larger than " + maxBytes + " bytes");
             return stored;
         }
     }

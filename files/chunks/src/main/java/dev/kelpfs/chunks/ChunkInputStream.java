@@ -26,7 +26,7 @@ final class ChunkInputStream extends InputStream {
     private final Executor threads;
     private final FileExtents extents;
     private final long end;
-    private final ReadsInProgress.Reading reading;
+    private final ReadsInProgress.ReadHandle reading;
     private final Deque<Opening> ahead = new ArrayDeque<>();
     private long bytesAhead;
     private long position;
@@ -41,7 +41,7 @@ final class ChunkInputStream extends InputStream {
 
     ChunkInputStream(
             ChunkContents contents, ChunkMemory memory, Executor threads, FileExtents extents, long start, long end,
-            ReadsInProgress.Reading reading) {
+            ReadsInProgress.ReadHandle reading) {
         this.contents = contents;
         this.memory = memory;
         this.threads = threads;
@@ -108,7 +108,7 @@ final class ChunkInputStream extends InputStream {
         next = null;
         if (extent == null) return null;
         // No chunk is open, so waiting for memory cannot deadlock.
-        ChunkMemory.Share share = memory.take(ChunkContents.memoryFor(extent.chunk()));
+        ChunkMemory.Share share = memory.acquire(ChunkContents.memoryFor(extent.chunk()));
         // Open before prefetching: a server may limit in-flight reads, and the prefetched chunks would hold that quota
         // until this one has been read.
         in = open(extent, share);
@@ -121,7 +121,7 @@ final class ChunkInputStream extends InputStream {
             if (next == null) next = extents.next();
             if (next == null) return;
             Extent extent = next;
-            ChunkMemory.Share share = memory.none();
+            ChunkMemory.Share share = memory.emptyShare();
             if (!share.tryGrow(ChunkContents.memoryFor(extent.chunk()))) return;
             ahead.add(new Opening(extent, CompletableFuture.supplyAsync(() -> openUnchecked(extent, share), threads)));
             bytesAhead += extent.length();
@@ -145,7 +145,7 @@ final class ChunkInputStream extends InputStream {
         try {
             return stream.join();
         } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException notOpened) throw notOpened.getCause();
+            if (failed.getCause() instanceof UncheckedIOException openFailure) throw openFailure.getCause();
             throw failed;
         }
     }
@@ -153,7 +153,7 @@ final class ChunkInputStream extends InputStream {
     private static void abandon(InputStream opened) {
         try {
             opened.close();
-        } catch (IOException unwanted) {
+        } catch (IOException ignored) {
             // The stream is no longer needed.
         }
     }

@@ -24,13 +24,13 @@ import java.util.function.Consumer;
  */
 public final class ChunkManifests {
     /** Number of chunks per manifest. Entries with fewer chunks have no manifests. */
-    public static final int CHUNKS_IN_ONE = 10_000;
+    public static final int CHUNKS_PER_MANIFEST = 10_000;
 
     private static final int MAX_BYTES = 64 << 20;
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     /** A list of 10,000 chunks takes about 3 MB. A sequential reader with prefetching needs two. */
-    private static final int RECENT = 2;
+    private static final int MAX_CACHED_MANIFESTS = 2;
 
     private final ChunkContents contents;
     /** The manifests most recently loaded by {@link #resolve}; manifests are immutable. */
@@ -53,12 +53,12 @@ public final class ChunkManifests {
         List<FileChunk> plain = new ArrayList<>();
         for (FileChunk chunk : chunks) (chunk.getIsChunkManifest() ? folded : plain).add(chunk);
         boolean gatewayEncrypted = plain.stream().anyMatch(chunk -> chunk.getSseType() != SSEType.NONE);
-        if (plain.size() < CHUNKS_IN_ONE || gatewayEncrypted) return chunks;
+        if (plain.size() < CHUNKS_PER_MANIFEST || gatewayEncrypted) return chunks;
         int known = folded.size();
         int from = 0;
         try {
-            for (; from + CHUNKS_IN_ONE <= plain.size(); from += CHUNKS_IN_ONE) {
-                folded.add(store(plain.subList(from, from + CHUNKS_IN_ONE), writer, WritePlan.of(placement, 0).withFormat(format)));
+            for (; from + CHUNKS_PER_MANIFEST <= plain.size(); from += CHUNKS_PER_MANIFEST) {
+                folded.add(store(plain.subList(from, from + CHUNKS_PER_MANIFEST), writer, WritePlan.of(placement, 0).withFormat(format)));
             }
         } catch (IOException notStored) {
             writer.discard(folded.subList(known, folded.size()));
@@ -95,8 +95,8 @@ public final class ChunkManifests {
     public List<FileChunk> load(FileChunk manifest) throws IOException {
         try {
             return FileChunkManifest.parseFrom(contents.readAll(manifest, MAX_BYTES)).getChunksList();
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("chunk " + manifest.getFileId() + " is not a valid manifest: " + damaged.getMessage(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException("chunk " + manifest.getFileId() + " is not a valid manifest: " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -104,7 +104,7 @@ public final class ChunkManifests {
         for (FileChunk chunk : chunks) {
             if (!chunk.getIsChunkManifest()) resolved.add(chunk);
             else if (chunk.getOffset() < to && VisibleChunks.endOf(chunk) > from) {
-                resolve(loadOnce(checked(chunk, depth)), from, to, resolved, depth + 1);
+                resolve(loadCached(checkDepth(chunk, depth)), from, to, resolved, depth + 1);
             }
         }
     }
@@ -112,7 +112,7 @@ public final class ChunkManifests {
     /**
      * Loads a manifest through the cache. A large file is often read in many ranges that all need the same manifest.
      */
-    private List<FileChunk> loadOnce(FileChunk manifest) throws IOException {
+    private List<FileChunk> loadCached(FileChunk manifest) throws IOException {
         Optional<FileId> id = ChunkIds.of(manifest);
         if (id.isEmpty()) return load(manifest);
         synchronized (recent) {
@@ -122,20 +122,20 @@ public final class ChunkManifests {
         List<FileChunk> chunks = load(manifest);
         synchronized (recent) {
             recent.put(id.get(), chunks);
-            if (recent.size() > RECENT) recent.remove(recent.keySet().iterator().next());
+            if (recent.size() > MAX_CACHED_MANIFESTS) recent.remove(recent.keySet().iterator().next());
         }
         return chunks;
     }
 
     private void visit(List<FileChunk> chunks, Consumer<FileChunk> visitor, int depth) throws IOException {
         for (FileChunk chunk : chunks) {
-            if (chunk.getIsChunkManifest()) visit(load(checked(chunk, depth)), visitor, depth + 1);
+            if (chunk.getIsChunkManifest()) visit(load(checkDepth(chunk, depth)), visitor, depth + 1);
             visitor.accept(chunk);
         }
     }
 
-    private static FileChunk checked(FileChunk manifest, int depth) throws IOException {
-        if (depth == DEEPEST) throw new IOException("manifest chunk " + manifest.getFileId() + " is nested more than " + DEEPEST + " levels deep");
+    private static FileChunk checkDepth(FileChunk manifest, int depth) throws IOException {
+        if (depth == MAX_DEPTH) throw new IOException("manifest chunk " + manifest.getFileId() + " is nested more than " + MAX_DEPTH + " levels deep");
         return manifest;
     }
 
@@ -148,17 +148,17 @@ public final class ChunkManifests {
         long start = Long.MAX_VALUE;
         for (FileChunk chunk : chunks) {
             start = Math.min(start, chunk.getOffset());
-            manifest.addChunks(withIdInParts(chunk));
+            manifest.addChunks(withStructuredId(chunk));
         }
         long end = EntryContent.extent(chunks);
         WritePlan.Format format = plan.format();
         boolean isEncrypted = format.encrypted() || chunks.stream().anyMatch(chunk -> !chunk.getCipherKey().isEmpty());
-        WritePlan safe = plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), isEncrypted, format.synced()));
-        return writer.store(manifest.build().toByteArray(), Optional.of(new byte[0]), 0, safe).toBuilder()
+        WritePlan manifestPlan = plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), isEncrypted, format.synced()));
+        return writer.store(manifest.build().toByteArray(), Optional.of(new byte[0]), 0, manifestPlan).toBuilder()
                 .setIsChunkManifest(true).setOffset(start).setSize(end - start).build();
     }
 
-    private static FileChunk withIdInParts(FileChunk chunk) {
+    private static FileChunk withStructuredId(FileChunk chunk) {
         return ChunkIds.of(chunk)
                 .map(id -> chunk.toBuilder().clearFileId().setFid(ChunkIds.toWire(id)).build())
                 .orElse(chunk);

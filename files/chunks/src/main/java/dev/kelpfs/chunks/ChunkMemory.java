@@ -38,10 +38,10 @@ public final class ChunkMemory {
          * Grows the share to the given size if the memory is available and no other thread is waiting. Never blocks.
          */
         boolean tryGrow(long bytes) {
-            int more = unitsOf(bytes) - held;
-            if (more <= 0) return true;
-            if (free.hasQueuedThreads() || !free.tryAcquire(more)) return false;
-            held += more;
+            int extraUnits = unitsOf(bytes) - held;
+            if (extraUnits <= 0) return true;
+            if (free.hasQueuedThreads() || !free.tryAcquire(extraUnits)) return false;
+            held += extraUnits;
             return true;
         }
 
@@ -53,7 +53,7 @@ public final class ChunkMemory {
     }
 
     /** Blocks until a share is available. A request above the limit is granted all of the memory. */
-    Share take(long bytes) throws InterruptedIOException {
+    Share acquire(long bytes) throws InterruptedIOException {
         int wanted = unitsOf(bytes);
         try {
             free.acquire(wanted);
@@ -65,7 +65,7 @@ public final class ChunkMemory {
     }
 
     /** Returns an empty share that can be grown later. */
-    Share none() {
+    Share emptyShare() {
         return new Share(0);
     }
 

@@ -21,13 +21,13 @@ import java.util.concurrent.Semaphore;
  * store the earlier chunks. Single-use and not thread-safe.
  */
 final class ChunkUpload {
-    private static final int PARALLEL = 4;
+    private static final int MAX_PARALLEL_CHUNKS = 4;
 
     private final ChunkWriter writer;
     private final ChunkMemory memory;
     private final Executor threads;
     private final WritePlan plan;
-    private final Semaphore room = new Semaphore(PARALLEL);
+    private final Semaphore permits = new Semaphore(MAX_PARALLEL_CHUNKS);
     private final List<CompletableFuture<FileChunk>> chunks = new ArrayList<>();
     private final MessageDigest md5 = Md5.start();
     private long bytes;
@@ -60,8 +60,8 @@ final class ChunkUpload {
      * @return true if the stream has ended
      */
     private boolean storeNext(InputStream in) throws IOException {
-        long left = plan.expectedBytes() < 0 ? -1 : Math.max(0, plan.expectedBytes() - bytes);
-        ChunkBuffer buffer = new ChunkBuffer(memory, plan.format().chunkBytes(), left);
+        long remaining = plan.expectedBytes() < 0 ? -1 : Math.max(0, plan.expectedBytes() - bytes);
+        ChunkBuffer buffer = new ChunkBuffer(memory, plan.format().chunkBytes(), remaining);
         boolean handedOver = false;
         try {
             boolean ended = buffer.fill(in);
@@ -75,7 +75,7 @@ final class ChunkUpload {
                 chunks.add(CompletableFuture.completedFuture(writer.store(buffer.content(), digest, offset, plan)));
                 return true;
             }
-            acquireRoom();
+            acquirePermit();
             chunks.add(CompletableFuture.supplyAsync(() -> store(buffer, digest, offset), threads));
             handedOver = true;
             return false;
@@ -91,13 +91,13 @@ final class ChunkUpload {
             failed = true;
             throw new UncheckedIOException(notStored);
         } finally {
-            room.release();
+            permits.release();
         }
     }
 
-    private void acquireRoom() throws InterruptedIOException {
+    private void acquirePermit() throws InterruptedIOException {
         try {
-            room.acquire();
+            permits.acquire();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("upload interrupted");

@@ -52,11 +52,11 @@ public final class ChunkWriter {
     public WrittenContent write(InputStream in, WritePlan plan) throws IOException {
         int limit = plan.inlineBelowBytes();
         if (limit == 0 || plan.expectedBytes() >= limit) return new ChunkUpload(this, memory, threads, plan).run(in);
-        byte[] begin = in.readNBytes(limit);
-        if (begin.length < limit) {
-            return new WrittenContent(List.of(), ByteString.copyFrom(begin), begin.length, ByteString.copyFrom(Md5.of(begin)));
+        byte[] prefix = in.readNBytes(limit);
+        if (prefix.length < limit) {
+            return new WrittenContent(List.of(), ByteString.copyFrom(prefix), prefix.length, ByteString.copyFrom(Md5.of(prefix)));
         }
-        return new ChunkUpload(this, memory, threads, plan).run(new SequenceInputStream(new ByteArrayInputStream(begin), in));
+        return new ChunkUpload(this, memory, threads, plan).run(new SequenceInputStream(new ByteArrayInputStream(prefix), in));
     }
 
     /**
@@ -72,10 +72,10 @@ public final class ChunkWriter {
     FileChunk store(byte[] content, Optional<byte[]> md5, long offset, WritePlan plan) throws IOException {
         WritePlan.Format format = plan.format();
         byte[] stored = content;
-        Optional<byte[]> packed = Compression.compress(content, format.mime());
-        if (packed.isPresent()) stored = packed.get();
+        Optional<byte[]> compressed = Compression.compress(content, format.mime());
+        if (compressed.isPresent()) stored = compressed.get();
         FileChunk.Builder chunk = FileChunk.newBuilder()
-                .setOffset(offset).setSize(content.length).setModifiedTsNs(plan.modifiedTsNs()).setIsCompressed(packed.isPresent());
+                .setOffset(offset).setSize(content.length).setModifiedTsNs(plan.modifiedTsNs()).setIsCompressed(compressed.isPresent());
         if (format.encrypted()) {
             byte[] key = ChunkCipher.newKey(random);
             stored = ChunkCipher.encrypt(stored, key, random);
@@ -84,7 +84,7 @@ public final class ChunkWriter {
             byte[] digest = md5.orElseGet(() -> Md5.of(content));
             chunk.setETag(Base64.getEncoder().encodeToString(digest));
         }
-        boolean gzipped = packed.isPresent() && !format.encrypted();
+        boolean gzipped = compressed.isPresent() && !format.encrypted();
         FileId id = store.put(new ChunkStore.StoredForm(stored, gzipped, format.synced()), plan.placement());
         return chunk.setFileId(id.toString()).build();
     }

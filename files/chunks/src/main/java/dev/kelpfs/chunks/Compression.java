@@ -35,7 +35,7 @@ final class Compression {
     /** Returns the compressed data, or empty if the type is not compressible or the data shrinks by less than 10%. */
     static Optional<byte[]> compress(byte[] content, String mime) {
         if (content.length < MIN_BYTES || !shouldCompress(content, mime.toLowerCase(Locale.ROOT))) return Optional.empty();
-        return Optional.of(gzip(content, content.length)).filter(packed -> isSmaller(packed.length, content.length));
+        return Optional.of(gzip(content, content.length)).filter(compressed -> isSmaller(compressed.length, content.length));
     }
 
     /**
@@ -43,10 +43,10 @@ final class Compression {
      *
      * @throws IOException if the data is not gzip or inflates to more than {@code maxBytes} bytes
      */
-    static byte[] inflate(byte[] packed, long mostBytes) throws IOException {
-        try (InputStream clear = new GZIPInputStream(new ByteArrayInputStream(packed), BUFFER_BYTES)) {
-            byte[] content = clear.readNBytes((int) Math.min(mostBytes, Integer.MAX_VALUE - 8));
-            if (clear.read() >= 0) throw new IOException("gzip data inflates to more than " + mostBytes + " bytes");
+    static byte[] inflate(byte[] compressed, long maxBytes) throws IOException {
+        try (InputStream uncompressed = new GZIPInputStream(new ByteArrayInputStream(compressed), BUFFER_BYTES)) {
+            byte[] content = uncompressed.readNBytes((int) Math.min(maxBytes, Integer.MAX_VALUE - 8));
+            if (uncompressed.read() >= 0) throw new IOException("gzip data inflates to more than " + maxBytes + " bytes");
             return content;
         }
     }
@@ -77,18 +77,18 @@ final class Compression {
         return !new String(content, 0, PDF.length(), StandardCharsets.ISO_8859_1).equals(PDF);
     }
 
-    private static boolean isSmaller(int packed, int clear) {
-        return packed * 10L < clear * 9L;
+    private static boolean isSmaller(int compressed, int uncompressed) {
+        return compressed * 10L < uncompressed * 9L;
     }
 
     private static byte[] gzip(byte[] content, int length) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream(length / 2 + BUFFER_BYTES);
-        try (OutputStream out = new FastGzip(packed)) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream(length / 2 + BUFFER_BYTES);
+        try (OutputStream out = new FastGzip(compressed)) {
             out.write(content, 0, length);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return packed.toByteArray();
+        return compressed.toByteArray();
     }
 
     /** A gzip stream at the fastest level. Other levels take three times as long and save only a few percent. */

@@ -1,6 +1,6 @@
 package dev.kelpfs.chunks;
 
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.core.Rejection;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -42,7 +42,7 @@ public final class ContentCommit {
             isUnused = false;
             return step.commit(prepared);
         } catch (Exception failed) {
-            if (failed instanceof Refusal refusal && refusal.changedNothing()) isUnused = true;
+            if (failed instanceof Rejection rejection && rejection.changedNothing()) isUnused = true;
             throw failed;
         } finally {
             if (isUnused) discard.accept(content);

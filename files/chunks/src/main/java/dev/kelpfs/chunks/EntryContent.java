@@ -60,20 +60,20 @@ public final class EntryContent {
             byte[] digest = digest(chunks.get(0));
             return digest.length == 0 ? Optional.empty() : Optional.of(HexFormat.of().formatHex(digest));
         }
-        var whole = Md5.start();
+        var combined = Md5.start();
         for (FileChunk chunk : chunks) {
             byte[] digest = digest(chunk);
             // Encrypted chunks have no digest. Hash their ids instead, or different content would get the same ETag.
-            whole.update(digest.length > 0 ? digest : ChunkIds.of(chunk).map(id -> id.toString().getBytes(US_ASCII)).orElse(digest));
+            combined.update(digest.length > 0 ? digest : ChunkIds.of(chunk).map(id -> id.toString().getBytes(US_ASCII)).orElse(digest));
         }
-        return Optional.of(HexFormat.of().formatHex(whole.digest()) + "-" + chunks.size());
+        return Optional.of(HexFormat.of().formatHex(combined.digest()) + "-" + chunks.size());
     }
 
     /** Returns the digest of a chunk, or an empty array if it is missing or invalid. */
     private static byte[] digest(FileChunk chunk) {
         try {
             return Base64.getDecoder().decode(chunk.getETag());
-        } catch (IllegalArgumentException otherKind) {
+        } catch (IllegalArgumentException notBase64) {
             return new byte[0];
         }
     }

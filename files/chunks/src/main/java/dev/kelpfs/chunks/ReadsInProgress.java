@@ -14,7 +14,7 @@ public final class ReadsInProgress {
     private final ConcurrentMap<FileId, Integer> reads = new ConcurrentHashMap<>();
 
     /** A handle for one active read. Closing is idempotent. */
-    public interface Reading extends AutoCloseable {
+    public interface ReadHandle extends AutoCloseable {
         @Override
         void close();
     }
@@ -24,7 +24,7 @@ public final class ReadsInProgress {
      *
      * @param chunks the entry's chunks; a manifest covers the chunks it lists
      */
-    public Reading begin(List<FileChunk> chunks) {
+    public ReadHandle begin(List<FileChunk> chunks) {
         List<FileId> ids = chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
         ids.forEach(id -> reads.merge(id, 1, Integer::sum));
         AtomicBoolean ended = new AtomicBoolean();
@@ -35,7 +35,7 @@ public final class ReadsInProgress {
     }
 
     /** Returns whether any of the given chunks is being read. */
-    public boolean includeAny(List<FileChunk> chunks) {
+    public boolean isReadingAny(List<FileChunk> chunks) {
         return !reads.isEmpty() && chunks.stream().anyMatch(chunk -> ChunkIds.of(chunk).filter(reads::containsKey).isPresent());
     }
 }

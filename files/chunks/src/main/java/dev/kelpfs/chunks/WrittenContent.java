@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record WrittenContent(List<FileChunk> chunks, ByteString inline, long bytes, ByteString md5) {
     /** The content of an empty file, which has no digest. */
-    public static final WrittenContent NOTHING = new WrittenContent(List.of(), 0, ByteString.EMPTY);
+    public static final WrittenContent EMPTY = new WrittenContent(List.of(), 0, ByteString.EMPTY);
 
     public WrittenContent {
         chunks = List.copyOf(chunks);

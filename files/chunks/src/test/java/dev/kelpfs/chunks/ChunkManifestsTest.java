@@ -24,26 +24,26 @@ class ChunkManifestsTest {
     private final ChunkManifests manifests = new ChunkManifests(store);
 
     @Test
-    void tenThousandChunksBecomeOne() throws IOException {
+    void groupsTenThousandChunksIntoOneManifest() throws IOException {
         List<FileChunk> chunks = chunks(10_003);
 
-        List<FileChunk> folded = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
+        List<FileChunk> grouped = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
 
-        assertThat(folded).hasSize(4);
-        assertThat(folded.subList(1, 4)).isEqualTo(chunks.subList(10_000, 10_003));
-        FileChunk manifest = folded.get(0);
+        assertThat(grouped).hasSize(4);
+        assertThat(grouped.subList(1, 4)).isEqualTo(chunks.subList(10_000, 10_003));
+        FileChunk manifest = grouped.get(0);
         assertThat(manifest.getIsChunkManifest()).isTrue();
         assertThat(manifest.getOffset()).isZero();
         assertThat(manifest.getSize()).isEqualTo(10_000);
         assertThat(manifest.getModifiedTsNs()).isZero();
         assertThat(manifest.getETag()).isEmpty();
-        assertThat(ChunkManifests.groupIntoManifests(folded, writer, Placement.DEFAULT, Format.DEFAULT)).isEqualTo(folded);
+        assertThat(ChunkManifests.groupIntoManifests(grouped, writer, Placement.DEFAULT, Format.DEFAULT)).isEqualTo(grouped);
 
         List<FileChunk> visited = new ArrayList<>();
-        manifests.visit(folded, visited::add);
+        manifests.visit(grouped, visited::add);
         assertThat(visited).hasSize(10_004).contains(manifest);
-        assertThat(manifests.resolve(folded, 10_000, 10_001)).as("a range that no manifest covers").hasSize(3);
-        assertThat(manifests.resolve(folded, 0, 1)).hasSize(10_003);
+        assertThat(manifests.resolve(grouped, 10_000, 10_001)).as("a range that no manifest covers").hasSize(3);
+        assertThat(manifests.resolve(grouped, 0, 1)).hasSize(10_003);
     }
 
     @Test
@@ -54,46 +54,46 @@ class ChunkManifestsTest {
         FileChunk newer = write(WritePlan.of(Placement.DEFAULT, 6).at(39_999), 9);
         Format encrypted = new Format(4 << 20, "", true, false);
 
-        List<FileChunk> folded = new ArrayList<>(ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, encrypted));
-        folded.add(newer);
+        List<FileChunk> grouped = new ArrayList<>(ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, encrypted));
+        grouped.add(newer);
 
-        assertThat(folded).hasSize(3);
-        try (InputStream in = new ChunkReader(store, memory, Runnable::run).open(folded, 39_996, 8)) {
+        assertThat(grouped).hasSize(3);
+        try (InputStream in = new ChunkReader(store, memory, Runnable::run).open(grouped, 39_996, 8)) {
             assertThat(in.readAllBytes()).containsExactly(1, 2, 3, 9, 1, 2, 3, 4);
         }
     }
 
     /** A mount reads a 20 GB file in 10,000 range reads. */
     @Test
-    void partsOfAFileNeedTheSameManifestOnce() throws IOException {
+    void rangeReadsFetchManifestOnce() throws IOException {
         FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3, 4);
         List<FileChunk> chunks = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) chunks.add(data.toBuilder().setOffset(4L * i).build());
-        List<FileChunk> folded = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
+        List<FileChunk> grouped = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
         ChunkReader reader = new ChunkReader(store, memory, Runnable::run);
 
         for (long offset = 0; offset < 40_000; offset += 10_001) {
-            try (InputStream in = reader.open(folded, offset, 1)) {
+            try (InputStream in = reader.open(grouped, offset, 1)) {
                 assertThat(in.read()).isEqualTo((int) (offset % 4) + 1);
             }
-            writer.discard(folded);
+            writer.discard(grouped);
         }
     }
 
     @Test
-    void keysOfChunksAreNeverStoredInPlainText() throws IOException {
+    void neverStoresChunkKeysInPlaintext() throws IOException {
         List<FileChunk> chunks = chunks(10_000);
         chunks.set(5, chunks.get(5).toBuilder().setCipherKey(ByteString.copyFromUtf8("key")).build());
 
-        List<FileChunk> folded = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
+        List<FileChunk> grouped = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
 
-        assertThat(folded).hasSize(1);
-        assertThat(folded.get(0).getCipherKey().isEmpty()).isFalse();
-        assertThat(manifests.load(folded.get(0)).get(5).getCipherKey().toStringUtf8()).isEqualTo("key");
+        assertThat(grouped).hasSize(1);
+        assertThat(grouped.get(0).getCipherKey().isEmpty()).isFalse();
+        assertThat(manifests.load(grouped.get(0)).get(5).getCipherKey().toStringUtf8()).isEqualTo("key");
     }
 
     @Test
-    void whatAGatewayEncryptedStaysAsItIs() throws IOException {
+    void doesNotGroupSseChunks() throws IOException {
         List<FileChunk> chunks = chunks(10_000);
         chunks.set(5, chunks.get(5).toBuilder().setSseType(SSEType.SSE_S3).build());
 
@@ -101,7 +101,7 @@ class ChunkManifestsTest {
     }
 
     @Test
-    void aManifestThatCannotBeStoredLeavesNoOther() {
+    void failedManifestWriteDiscardsOtherManifests() {
         store.failingWrite = 2;
 
         assertThatThrownBy(() -> ChunkManifests.groupIntoManifests(chunks(20_000), writer, Placement.DEFAULT, Format.DEFAULT))
@@ -110,7 +110,7 @@ class ChunkManifestsTest {
     }
 
     @Test
-    void damageIsNamed() throws IOException {
+    void reportsCorruptManifest() throws IOException {
         FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3).toBuilder().setIsChunkManifest(true).build();
 
         assertThatThrownBy(() -> manifests.resolve(List.of(data), 0, 1)).hasMessageContaining("is not a valid manifest");

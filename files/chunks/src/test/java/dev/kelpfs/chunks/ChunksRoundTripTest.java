@@ -41,7 +41,7 @@ class ChunksRoundTripTest {
     }
 
     @Test
-    void aStreamBecomesChunksWithDigests() throws IOException {
+    void splitsStreamIntoChunksWithDigests() throws IOException {
         byte[] content = new Seed(1).bytes(2 * CHUNK + 5);
 
         WrittenContent written = write(content, 7, new Format(CHUNK, "", false, true));
@@ -58,7 +58,7 @@ class ChunksRoundTripTest {
     }
 
     @Test
-    void anEmptyStreamHasNoChunks() throws IOException {
+    void emptyStreamHasNoChunks() throws IOException {
         WrittenContent written = write(new byte[0], 0, Format.DEFAULT);
 
         assertThat(written.chunks()).isEmpty();
@@ -77,7 +77,7 @@ class ChunksRoundTripTest {
     }
 
     @Test
-    void encryptedChunksTellTheVolumeServersNothing() throws IOException {
+    void encryptedChunksAreOpaqueToVolumeServers() throws IOException {
         byte[] text = "a secret that repeats. ".repeat(300).getBytes(StandardCharsets.UTF_8);
 
         FileChunk chunk = write(text, 0, format("text/plain", true)).chunks().get(0);
@@ -96,7 +96,7 @@ class ChunksRoundTripTest {
     }
 
     @Test
-    void randomWritesReadLikeAnArray() {
+    void randomWritesMatchArrayModel() {
         SeededRounds.run("chunks against an array", 150, seed -> {
             SplittableRandom random = seed.random();
             byte[] file = new byte[60_000];
@@ -121,7 +121,7 @@ class ChunksRoundTripTest {
     }
 
     @Test
-    void aFailedUploadLeavesNothingBehind() {
+    void failedUploadDiscardsChunks() {
         store.failingWrite = 3;
         assertThatThrownBy(() -> write(new Seed(1).bytes(6 * CHUNK), 0, format("", false)))
                 .isInstanceOf(IOException.class).hasMessage("injected failure of write 3");
@@ -133,27 +133,27 @@ class ChunksRoundTripTest {
                 throw new IOException("client disconnected");
             }
         };
-        InputStream cutShort = new SequenceInputStream(new ByteArrayInputStream(new byte[4 * CHUNK]), broken);
-        assertThatThrownBy(() -> writer.write(cutShort, WritePlan.of(Placement.DEFAULT, 1).withFormat(format("", false))))
+        InputStream truncated = new SequenceInputStream(new ByteArrayInputStream(new byte[4 * CHUNK]), broken);
+        assertThatThrownBy(() -> writer.write(truncated, WritePlan.of(Placement.DEFAULT, 1).withFormat(format("", false))))
                 .isInstanceOf(IOException.class).hasMessage("client disconnected");
         assertThat(store.chunks).isEmpty();
-        assertThat(memory.none().tryGrow(1 << 20)).as("all memory is released").isTrue();
+        assertThat(memory.emptyShare().tryGrow(1 << 20)).as("all memory is released").isTrue();
     }
 
     @Test
-    void whereMemoryIsShortChunksAreSmaller() throws IOException {
+    void usesSmallerChunksUnderMemoryPressure() throws IOException {
         byte[] content = new Seed(5).bytes(900_000);
-        ChunkMemory.Share taken = memory.take(800_000);
+        ChunkMemory.Share reserved = memory.acquire(800_000);
 
         WrittenContent written = write(content, 0, new Format(900_000, "", false, false));
 
         assertThat(written.chunks()).hasSizeGreaterThan(1);
-        taken.close();
+        reserved.close();
         assertThat(read(written.chunks(), 0, content.length)).isEqualTo(content);
     }
 
     @Test
-    void aLostOrShortChunkFailsTheRead() throws IOException {
+    void missingOrTruncatedChunkFailsRead() throws IOException {
         FileChunk chunk = write(new Seed(1).bytes(100), 0, Format.DEFAULT).chunks().get(0);
         FileChunk longer = chunk.toBuilder().setSize(101).build();
 

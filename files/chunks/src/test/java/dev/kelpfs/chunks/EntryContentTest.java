@@ -16,7 +16,7 @@ class EntryContentTest {
     private static final String TWO = "uKn3Fdu2T9XFbneDxoIKYQ==";
 
     @Test
-    void theSizeCoversTheLastChunk() {
+    void sizeCoversLastChunk() {
         Entry entry = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileSize(2))
                 .addChunks(FileChunk.newBuilder().setOffset(4).setSize(3)).addChunks(FileChunk.newBuilder().setSize(1)).build();
 
@@ -25,7 +25,7 @@ class EntryContentTest {
     }
 
     @Test
-    void aNewerRemoteCopyCounts() {
+    void usesSizeOfNewerRemoteObject() {
         Entry.Builder entry = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setMtime(5).setFileSize(2));
 
         assertThat(EntryContent.size(entry.setRemoteEntry(RemoteEntry.newBuilder().setRemoteMtime(6).setRemoteSize(9)).build()))
@@ -35,7 +35,7 @@ class EntryContentTest {
     }
 
     @Test
-    void theTagComesFromTheBestSourceThereIs() {
+    void etagUsesBestAvailableSource() {
         FileChunk one = FileChunk.newBuilder().setSize(3).setETag(ONE).build();
         FileChunk two = FileChunk.newBuilder().setOffset(3).setSize(3).setETag(TWO).build();
         Entry.Builder entry = Entry.newBuilder();
@@ -50,7 +50,7 @@ class EntryContentTest {
     }
 
     @Test
-    void aSingleChunkWithoutDigestGivesNoTag() {
+    void singleChunkWithoutDigestHasNoEtag() {
         Entry.Builder entry = Entry.newBuilder().addChunks(FileChunk.newBuilder().setSize(3));
         assertThat(EntryContent.etag(entry.build())).isEmpty();
         assertThat(EntryContent.etag(entry.setChunks(0, FileChunk.newBuilder().setSize(3).setETag("\"not base64\"")).build())).isEmpty();
@@ -58,7 +58,7 @@ class EntryContentTest {
     }
 
     @Test
-    void encryptedFilesHaveDifferentTags() {
+    void encryptedFilesHaveDistinctEtags() {
         Entry.Builder entry = Entry.newBuilder()
                 .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6")).addChunks(FileChunk.newBuilder().setFileId("4,02637037d6"));
         String first = EntryContent.etag(entry.build()).orElseThrow();

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 /** Tests that each byte is read from the newest chunk that covers it. */
 class VisibleChunksTest {
     private static final int FILE_BYTES = 40;
-    private static final int NOTHING = -1;
+    private static final int NONE = -1;
 
     @Test
-    void randomChunksAreResolvedLikeByteByByte() {
+    void matchesByteByByteResolution() {
         SeededRounds.run("visible chunks", 3000, seed -> {
             List<FileChunk> chunks = chunks(seed);
             int from = seed.random().nextInt(FILE_BYTES);
@@ -38,7 +38,7 @@ class VisibleChunksTest {
     }
 
     @Test
-    void ofEqualTimesTheLaterInTheListWins() {
+    void laterChunkWinsOnEqualTimestamps() {
         FileChunk first = chunk(0, 4, 5, "1,01000000aa");
         FileChunk second = chunk(2, 4, 5, "1,02000000aa");
 
@@ -47,7 +47,7 @@ class VisibleChunksTest {
     }
 
     @Test
-    void sizesAtTheLimitDoNotWrapAround() {
+    void extremeSizesDoNotOverflow() {
         FileChunk huge = chunk(10, -1, 1, "1,01000000aa");
         FileChunk last = chunk(Long.MAX_VALUE - 5, 100, 2, "1,02000000aa");
 
@@ -82,11 +82,11 @@ class VisibleChunksTest {
     private static int[] byteByByte(List<FileChunk> chunks) {
         int[] owners = new int[FILE_BYTES];
         for (int at = 0; at < FILE_BYTES; at++) {
-            owners[at] = NOTHING;
+            owners[at] = NONE;
             for (int i = 0; i < chunks.size(); i++) {
                 FileChunk chunk = chunks.get(i);
                 boolean covers = chunk.getOffset() <= at && at < chunk.getOffset() + chunk.getSize();
-                boolean newer = owners[at] == NOTHING || chunk.getModifiedTsNs() >= chunks.get(owners[at]).getModifiedTsNs();
+                boolean newer = owners[at] == NONE || chunk.getModifiedTsNs() >= chunks.get(owners[at]).getModifiedTsNs();
                 if (covers && newer) owners[at] = i;
             }
         }
@@ -95,12 +95,12 @@ class VisibleChunksTest {
 
     private static int[] owners(List<FileChunk> chunks, List<Extent> extents, int from, int to) {
         int[] owners = new int[to - from];
-        Arrays.fill(owners, NOTHING);
+        Arrays.fill(owners, NONE);
         long last = from;
         for (Extent extent : extents) {
             assertThat(extent.start()).isGreaterThanOrEqualTo(last).isLessThan(extent.end());
             last = extent.end();
-            int index = NOTHING;
+            int index = NONE;
             for (int i = 0; i < chunks.size(); i++) if (chunks.get(i) == extent.chunk()) index = i;
             Arrays.fill(owners, (int) extent.start() - from, (int) extent.end() - from, index);
         }

@@ -24,19 +24,19 @@ public final class ChunkIds {
         if (chunk.getFileId().isEmpty()) return chunk.hasFid() ? Optional.of(read(chunk.getFid())) : Optional.empty();
         try {
             return Optional.of(FileId.parse(chunk.getFileId()));
-        } catch (IllegalArgumentException otherName) {
+        } catch (IllegalArgumentException notAFileId) {
             return Optional.empty();
         }
     }
 
     /** Returns the entry with all chunk ids in numeric form. Invalid ids remain as text. */
-    public static Entry inNumbers(Entry entry) {
+    public static Entry toNumeric(Entry entry) {
         Entry.Builder changed = null;
         for (int i = 0; i < entry.getChunksCount(); i++) {
             FileChunk chunk = entry.getChunks(i);
             if (chunk.getFileId().isEmpty() && chunk.getSourceFileId().isEmpty()) continue;
             if (changed == null) changed = entry.toBuilder();
-            changed.setChunks(i, inNumbers(chunk));
+            changed.setChunks(i, toNumeric(chunk));
         }
         return changed == null ? entry : changed.build();
     }
@@ -49,7 +49,7 @@ public final class ChunkIds {
         return changed.build();
     }
 
-    private static FileChunk inNumbers(FileChunk chunk) {
+    private static FileChunk toNumeric(FileChunk chunk) {
         FileChunk.Builder changed = chunk.toBuilder();
         parse(chunk.getFileId()).ifPresent(id -> changed.setFid(id).clearFileId());
         parse(chunk.getSourceFileId()).ifPresent(id -> changed.setSourceFid(id).clearSourceFileId());
@@ -67,7 +67,7 @@ public final class ChunkIds {
         if (text.isEmpty()) return Optional.empty();
         try {
             return Optional.of(toWire(FileId.parse(text)));
-        } catch (IllegalArgumentException otherName) {
+        } catch (IllegalArgumentException notAFileId) {
             return Optional.empty();
         }
     }

@@ -16,7 +16,7 @@ public final class ImpliedDirectory {
 
     private ImpliedDirectory() {}
 
-    public static boolean is(Entry entry) {
+    public static boolean isImplied(Entry entry) {
         return entry.containsExtended(KEY);
     }
 
@@ -30,16 +30,16 @@ public final class ImpliedDirectory {
      * regular directory at its new path.
      */
     public static Entry at(EntryPath path, Entry stored) {
-        return is(stored) && !stored.getExtendedOrThrow(KEY).toStringUtf8().equals(path.toString()) ? unmark(stored) : stored;
+        return isImplied(stored) && !stored.getExtendedOrThrow(KEY).toStringUtf8().equals(path.toString()) ? unmark(stored) : stored;
     }
 
     /** Returns the directory marked as explicitly created. */
     public static Entry unmark(Entry entry) {
-        return is(entry) ? entry.toBuilder().removeExtended(KEY).build() : entry;
+        return isImplied(entry) ? entry.toBuilder().removeExtended(KEY).build() : entry;
     }
 
     /** Filters out an implied directory. */
     public static Optional<Entry> hide(Optional<Entry> entry) {
-        return entry.filter(found -> !is(found));
+        return entry.filter(found -> !isImplied(found));
     }
 }

@@ -16,8 +16,8 @@ public final class NameOrder implements Comparator<String> {
             char b = other.charAt(i);
             if (a == b) continue;
             // Surrogates would otherwise sort before U+E000 and above, although their code points are larger.
-            boolean isLarge = Character.isSurrogate(a);
-            return isLarge == Character.isSurrogate(b) ? Character.compare(a, b) : isLarge ? 1 : -1;
+            boolean isSupplementary = Character.isSurrogate(a);
+            return isSupplementary == Character.isSurrogate(b) ? Character.compare(a, b) : isSupplementary ? 1 : -1;
         }
         return Integer.compare(one.length(), other.length());
     }

@@ -14,7 +14,7 @@ public final class SecretDirectories {
     private SecretDirectories() {}
 
     /** Returns whether a path is a secret directory or lies beneath one. */
-    public static boolean hold(EntryPath path) {
+    public static boolean contains(EntryPath path) {
         // Runs on every request; a stream would take as long as reading the file.
         for (EntryPath secret : ALL) {
             if (path.equals(secret) || path.isBelow(secret)) return true;

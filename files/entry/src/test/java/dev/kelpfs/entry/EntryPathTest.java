@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryPathTest {
     @Test
-    void hasOneFormForEachEntry() {
+    void normalizesPaths() {
         assertThat(EntryPath.parse("/a/b/")).isEqualTo(EntryPath.parse("/a/b")).hasToString("/a/b");
         assertThat(EntryPath.of("/a", "b/c")).hasToString("/a/b/c");
         assertThat(EntryPath.of("/", "b")).hasToString("/b");
@@ -37,7 +37,7 @@ class EntryPathTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "/a//b", "/a/./b", "/..", "/a\0b", "/\uD83D", "/a\uDE00b"})
-    void refusesWhatIsNoPath(String text) {
+    void rejectsInvalidPaths(String text) {
         assertThatThrownBy(() -> EntryPath.parse(text)).isInstanceOf(EntryPathException.class);
     }
 
@@ -47,12 +47,12 @@ class EntryPathTest {
         assertThat(EntryPath.parse("/" + "\uD83D\uDE00".repeat(63)).name()).hasSize(126);
         for (String name : List.of("n".repeat(256), "é".repeat(128), "\uD83D\uDE00".repeat(64))) {
             assertThatThrownBy(() -> EntryPath.parse("/" + name)).isInstanceOfSatisfying(EntryPathException.class,
-                    refused -> assertThat(refused.isTooLong()).isTrue());
+                    error -> assertThat(error.isTooLong()).isTrue());
         }
     }
 
     @Test
-    void ordersNamesAsTheirBytesAre() {
+    void ordersNamesByUtf8Bytes() {
         List<String> names = List.of("", "a", "a\u0001", "ab", "b", "é", "\uD7FF", "\uFF5E", "\uD83D\uDE00", "\uD83D\uDE01");
         for (String one : names) {
             for (String other : names) {

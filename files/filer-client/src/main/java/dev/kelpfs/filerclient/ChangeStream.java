@@ -31,7 +31,7 @@ public final class ChangeStream implements AutoCloseable {
         Context.CancellableContext call = Context.ROOT.withCancellation();
         Context before = call.attach();
         try {
-            return new ChangeStream(filer, call, calls.unlimited(filer).subscribeMetadata(request));
+            return new ChangeStream(filer, call, calls.stubWithoutDeadline(filer).subscribeMetadata(request));
         } finally {
             call.detach(before);
         }

@@ -1,7 +1,7 @@
 package dev.kelpfs.filerclient;
 
 import com.google.protobuf.MessageLite;
-import dev.kelpfs.filerclient.FilerCalls.Repeat;
+import dev.kelpfs.filerclient.FilerCalls.RetrySafety;
 import dev.kelpfs.rpc.UnaryStreamPool;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
@@ -39,19 +39,19 @@ public final class ConditionalChanges {
     /** Creates a file or directory. */
     public EntryOutcome create(ConditionalCreate request) throws FilerException {
         return calls.call("creation of " + request.getCreate().getDirectory() + "/" + request.getCreate().getEntry().getName(),
-                request.getCreate().getOExcl() ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> isSmall(request)
-                        ? creations.call(filer.getChannel(), request, nanosLeft(filer)) : entries(filer).create(request));
+                request.getCreate().getOExcl() ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> isSmall(request)
+                        ? creations.call(filer.getChannel(), request, remainingNanos(filer)) : entries(filer).create(request));
     }
 
     /** Atomically moves a file or an entire directory tree. */
     public EntryOutcome rename(ConditionalRename request) throws FilerException {
-        return calls.call("rename of " + request.getFrom() + " to " + request.getTo(), Repeat.UNSAFE,
+        return calls.call("rename of " + request.getFrom() + " to " + request.getTo(), RetrySafety.UNSAFE,
                 (filer, address) -> entries(filer).rename(request));
     }
 
     /** Appends data to a file that has a single writer. */
     public EntryOutcome write(ContentWrite request) throws FilerException {
-        return certain("write to " + request.getPath(), request.getLast() ? Repeat.UNSAFE : Repeat.SAFE,
+        return callUnambiguously("write to " + request.getPath(), request.getLast() ? RetrySafety.UNSAFE : RetrySafety.SAFE,
                 (filer, address) -> entries(filer).write(request));
     }
 
@@ -65,23 +65,23 @@ public final class ConditionalChanges {
      *
      * @throws FilerException also if the rejection follows an attempt that got no response and may have taken effect
      */
-    public EntryOutcome modifyCertainly(EntryModification request) throws FilerException {
-        return certain("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+    public EntryOutcome modifyUnambiguously(EntryModification request) throws FilerException {
+        return callUnambiguously("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
     }
 
     private EntryOutcome modify(SeaweedFilerBlockingStub filer, EntryModification request) {
         return isSmall(request)
-                ? modifications.call(filer.getChannel(), request, nanosLeft(filer)) : entries(filer).modify(request);
+                ? modifications.call(filer.getChannel(), request, remainingNanos(filer)) : entries(filer).modify(request);
     }
 
-    private static Repeat repeat(EntryModification request) {
-        return request.hasAppendedAt() ? Repeat.UNSAFE : Repeat.SAFE;
+    private static RetrySafety repeat(EntryModification request) {
+        return request.hasAppendedAt() ? RetrySafety.UNSAFE : RetrySafety.SAFE;
     }
 
     /** Sends a request and returns a rejection only if it guarantees that nothing was changed. */
-    private EntryOutcome certain(String what, Repeat repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
+    private EntryOutcome callUnambiguously(String operation, RetrySafety repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
         int[] attempts = new int[1];
-        EntryOutcome outcome = calls.call(what, repeat, (filer, address) -> {
+        EntryOutcome outcome = calls.call(operation, repeat, (filer, address) -> {
             attempts[0]++;
             return request.send(filer, address);
         });
@@ -120,12 +120,12 @@ public final class ConditionalChanges {
     private <T> T transact(LockedPaths begin, Transaction.Step<T> step) throws IOException {
         IOException[] failed = new IOException[1];
         List<T> result = new ArrayList<>(1);
-        calls.call("transaction on " + begin.getPathsList(), Repeat.UNSAFE, (filer, address) -> {
+        calls.call("transaction on " + begin.getPathsList(), RetrySafety.UNSAFE, (filer, address) -> {
             try {
                 EntriesStub stub = EntriesGrpc.newStub(filer.getChannel()).withDeadline(filer.getCallOptions().getDeadline());
                 result.add(Transaction.run(stub, begin, step));
-            } catch (IOException ofStep) {
-                failed[0] = ofStep;
+            } catch (IOException stepFailure) {
+                failed[0] = stepFailure;
             }
             return result;
         });
@@ -137,7 +137,7 @@ public final class ConditionalChanges {
         return request.getSerializedSize() <= UnaryStreamPool.MAX_REQUEST_BYTES;
     }
 
-    private static long nanosLeft(SeaweedFilerBlockingStub filer) {
+    private static long remainingNanos(SeaweedFilerBlockingStub filer) {
         return Objects.requireNonNull(filer.getCallOptions().getDeadline()).timeRemaining(TimeUnit.NANOSECONDS);
     }
 

@@ -9,9 +9,9 @@ import dev.kelpfs.chunks.ClusterChunkStore;
 import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WritePlan;
-import dev.kelpfs.chunks.WriteTerms;
-import dev.kelpfs.chunks.WriteTerms.Inlining;
-import dev.kelpfs.chunks.WriteTerms.Place;
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.chunks.WriteSpec.Inlining;
+import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileData implements AutoCloseable {
     /** Configuration files are stored inline in their entries, so that they can be read without volume servers. */
-    private static final String CONFIGURATION = "/etc/";
+    private static final String CONFIG_PREFIX = "/etc/";
     /** Default file mode: read and write for owner and group. */
     private static final int FILE_MODE = 0660;
 
@@ -122,7 +122,7 @@ public final class FileData implements AutoCloseable {
 
     private Entry store(String path, InputStream content, Entry attributes, Placement placement, WriteCondition condition)
             throws IOException {
-        WriteTerms terms = WriteTerms.of(attributes.getAttributes().getMime(), -1)
+        WriteSpec terms = WriteSpec.of(attributes.getAttributes().getMime(), -1)
                 .placed(Place.of(placement)).withTtl(placement.ttl()).with(Inlining.ALLOWED);
         return write(path, content, terms, written -> entry(EntryName.of(path).name(), written, attributes), entry -> {
             CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
@@ -141,7 +141,7 @@ public final class FileData implements AutoCloseable {
      * @param preparation validates the content once it is fully stored
      */
     public <P, T> T write(
-            String path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            String path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
         Cluster now = cluster();
         int chunkBytes = terms.chunkBytes() > 0 ? terms.chunkBytes()
@@ -154,7 +154,7 @@ public final class FileData implements AutoCloseable {
     }
 
     /** Returns the placement requested by the writer. The filer applies the path rules when it assigns a file id. */
-    private static Placement placement(WriteTerms terms) {
+    private static Placement placement(WriteSpec terms) {
         Place place = terms.place();
         return Placement.DEFAULT.inCollection(place.collection()).replicated(place.replication()).withTtl(terms.ttl().orElse(Ttl.NONE))
                 .onDisk(place.diskType()).inDataCenter(place.dataCenter()).inRack(place.rack()).onNode(place.dataNode());
@@ -164,9 +164,9 @@ public final class FileData implements AutoCloseable {
      * Returns the inlining threshold. Mirrors the filer's behavior for HTTP uploads, except for its configured size
      * threshold, which it does not expose.
      */
-    private static int inlineBelowBytes(String path, WriteTerms terms) {
-        boolean isInline = terms.inlining() == Inlining.WANTED || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIGURATION));
-        return isInline ? WriteTerms.MAX_INLINE_BYTES : 0;
+    private static int inlineBelowBytes(String path, WriteSpec terms) {
+        boolean isInline = terms.inlining() == Inlining.WANTED || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIG_PREFIX));
+        return isInline ? WriteSpec.MAX_INLINE_BYTES : 0;
     }
 
     /**
@@ -211,7 +211,7 @@ public final class FileData implements AutoCloseable {
     public FileChunk write(String path, byte[] content, long offset, Placement placement, boolean synced) throws IOException {
         Cluster now = cluster();
         WritePlan plan = WritePlan.of(placement, nowNanos()).at(offset)
-                .withFormat(new WritePlan.Format(Math.max(1, content.length), WriteTerms.NOT_COMPRESSED, encrypts(now), synced));
+                .withFormat(new WritePlan.Format(Math.max(1, content.length), WriteSpec.NOT_COMPRESSED, encrypts(now), synced));
         return new ChunkWriter(new PlacedChunkStore(filer, now.client, now.chunks, path), memory, threads, random).write(content, plan);
     }
 
@@ -227,8 +227,8 @@ public final class FileData implements AutoCloseable {
     public void sync(String path, Collection<VolumeId> volumes) throws IOException {
         Cluster now = cluster();
         for (VolumeId volume : volumes) {
-            ChunkStore there = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
-            there.discard(List.of(there.put(new ChunkStore.StoredForm(new byte[1], false, true), Placement.DEFAULT)));
+            ChunkStore volumeStore = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
+            volumeStore.discard(List.of(volumeStore.put(new ChunkStore.StoredForm(new byte[1], false, true), Placement.DEFAULT)));
         }
     }
 
@@ -246,8 +246,8 @@ public final class FileData implements AutoCloseable {
                 .orElseThrow(() -> new IOException("chunk " + old + " is not on any volume server")).body()) {
             content = in.readAllBytes();
         }
-        ChunkStore there = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
-        FileId id = there.put(new ChunkStore.StoredForm(content, false, false), Placement.DEFAULT);
+        ChunkStore volumeStore = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
+        FileId id = volumeStore.put(new ChunkStore.StoredForm(content, false, false), Placement.DEFAULT);
         return chunk.toBuilder().clearFid().setFileId(id.toString())
                 .setIsCompressed(chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty()).build();
     }
@@ -269,8 +269,8 @@ public final class FileData implements AutoCloseable {
         WritePlan.Format defaults = WritePlan.Format.DEFAULT;
         WritePlan plan = WritePlan.of(Placement.DEFAULT, old.getModifiedTsNs())
                 .withFormat(new WritePlan.Format(defaults.chunkBytes(), defaults.mime(), encrypts(now), false));
-        ChunkStore there = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
-        return ChunkManifests.store(chunks, new ChunkWriter(there, memory, threads, random), plan);
+        ChunkStore volumeStore = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
+        return ChunkManifests.store(chunks, new ChunkWriter(volumeStore, memory, threads, random), plan);
     }
 
     /** Deletes the data of chunks that no entry references. */
@@ -282,13 +282,13 @@ public final class FileData implements AutoCloseable {
         return options.encryptsData() || now.settings.getCipher();
     }
 
-    private Entry entry(String name, WrittenContent written, Entry given) {
+    private Entry entry(String name, WrittenContent written, Entry template) {
         long now = options.clock().instant().getEpochSecond();
-        FuseAttributes.Builder attributes = given.getAttributes().toBuilder().setFileSize(written.bytes()).setMd5(written.md5());
+        FuseAttributes.Builder attributes = template.getAttributes().toBuilder().setFileSize(written.bytes()).setMd5(written.md5());
         if (attributes.getMtime() == 0) attributes.setMtime(now);
         if (attributes.getCrtime() == 0) attributes.setCrtime(now);
         if (attributes.getFileMode() == 0) attributes.setFileMode(FILE_MODE);
-        return given.toBuilder()
+        return template.toBuilder()
                 .setName(name).setContent(written.inline()).clearChunks().addAllChunks(written.chunks()).setAttributes(attributes).build();
     }
 
@@ -302,14 +302,14 @@ public final class FileData implements AutoCloseable {
             ClientOptions direct = ClientOptions.of(settings.getMastersList().stream().map(ServerAddress::parse).toList())
                     .withChunksOf(0).withDeletedFiles().withTls(options.tls());
             KelpClient client = KelpClient.connect(
-                    reached(options.sharesPatience() ? direct.forServer() : direct.withRetryTimeout(options.retryTimeout())), readTokens);
+                    withAccessMode(options.sharesRetryTimeout() ? direct.forServer() : direct.withRetryTimeout(options.retryTimeout())), readTokens);
             ChunkStore chunks = new ClusterChunkStore(client);
             cluster = new Cluster(client, chunks, new ChunkReader(chunks, memory, threads), settings);
         }
         return cluster;
     }
 
-    private ClientOptions reached(ClientOptions direct) {
+    private ClientOptions withAccessMode(ClientOptions direct) {
         return switch (options.access()) {
             case DIRECT -> direct;
             case PUBLIC_URLS -> direct.withPublicUrls();

@@ -21,11 +21,11 @@ import java.util.concurrent.TimeUnit;
  * may have reached a filer is retried only if it is idempotent. Thread-safe; all calls block.
  */
 final class FilerCalls {
-    private static final long FIRST_WAIT_MILLIS = 100;
-    private static final long MAX_WAIT_MILLIS = 3_000;
+    private static final long INITIAL_BACKOFF_MILLIS = 100;
+    private static final long MAX_BACKOFF_MILLIS = 3_000;
 
     /** Whether a request may be retried when the outcome of the previous attempt is unknown. */
-    enum Repeat { SAFE, UNSAFE }
+    enum RetrySafety { SAFE, UNSAFE }
 
     /** One request to one filer. */
     @FunctionalInterface
@@ -46,21 +46,21 @@ final class FilerCalls {
     }
 
     /**
-     * Like {@link #call(String, List, Repeat, Request)}, for a request without paths or one that only Kelp filers
+     * Like {@link #call(String, List, RetrySafety, Request)}, for a request without paths or one that only Kelp filers
      * support.
      */
-    <A> A call(String what, Repeat repeat, Request<A> request) throws FilerException {
-        return call(what, List.of(), repeat, request);
+    <A> A call(String operation, RetrySafety repeat, Request<A> request) throws FilerException {
+        return call(operation, List.of(), repeat, request);
     }
 
     /**
      * Sends a request, with failover and retries.
      *
-     * @param what describes the request in error messages
+     * @param operation describes the request in error messages
      * @param paths the absolute paths in the request; needed to classify SeaweedFS's errors
      * @throws FilerException if a filer refused it, or none was reached within the retry timeout
      */
-    <A> A call(String what, List<String> paths, Repeat repeat, Request<A> request) throws FilerException {
+    <A> A call(String operation, List<String> paths, RetrySafety repeat, Request<A> request) throws FilerException {
         Ticker ticker = options.ticker();
         long start = ticker.nanos();
         boolean wasSent = false;
@@ -72,33 +72,33 @@ final class FilerCalls {
                 int index = (first + i) % filers.size();
                 ServerAddress filer = filers.get(index);
                 try {
-                    A answer = request.send(stub(filer), filer);
+                    A response = request.send(stub(filer), filer);
                     preferred = index;
                     outage.end();
-                    return answer;
+                    return response;
                 } catch (StatusRuntimeException failed) {
                     if (!hasNoResponse(failed.getStatus())) {
                         outage.end();
-                        FilerException refused = FilerException.of(what, filer, failed, paths);
-                        throw wasSent ? refused.afterUnansweredAttempt() : refused;
+                        FilerException rejected = FilerException.of(operation, filer, failed, paths);
+                        throw wasSent ? rejected.afterUnansweredAttempt() : rejected;
                     }
                     wasSent |= !ConnectFailures.isUnsent(failed.getStatus());
-                    if (wasSent && repeat == Repeat.UNSAFE) throw withoutResponse(what, filer, failed, true);
+                    if (wasSent && repeat == RetrySafety.UNSAFE) throw withoutResponse(operation, filer, failed, true);
                     last = failed;
-                } catch (FilerException refused) {
-                    throw wasSent ? refused.afterUnansweredAttempt() : refused;
+                } catch (FilerException rejected) {
+                    throw wasSent ? rejected.afterUnansweredAttempt() : rejected;
                 }
             }
             long ownMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start);
-            long elapsedMillis = options.sharesPatience() ? Math.max(ownMillis, outage.lasts().toMillis()) : ownMillis;
-            long left = options.retryTimeout().toMillis() - elapsedMillis;
-            if (left <= 0) throw withoutResponse(what, filers.size() == 1 ? filers.get(0) : filers, Objects.requireNonNull(last), wasSent);
-            pause(what, Math.min(left, waitMillis(round)));
+            long elapsedMillis = options.sharesRetryTimeout() ? Math.max(ownMillis, outage.recordFailure().toMillis()) : ownMillis;
+            long remainingMillis = options.retryTimeout().toMillis() - elapsedMillis;
+            if (remainingMillis <= 0) throw withoutResponse(operation, filers.size() == 1 ? filers.get(0) : filers, Objects.requireNonNull(last), wasSent);
+            pause(operation, Math.min(remainingMillis, backoffMillis(round)));
         }
     }
 
     /** Returns a stub without a deadline, for streaming requests. */
-    SeaweedFilerBlockingStub unlimited(ServerAddress filer) {
+    SeaweedFilerBlockingStub stubWithoutDeadline(ServerAddress filer) {
         return SeaweedFilerGrpc.newBlockingStub(channels.to(filer));
     }
 
@@ -108,30 +108,30 @@ final class FilerCalls {
     }
 
     private SeaweedFilerBlockingStub stub(ServerAddress filer) {
-        return unlimited(filer).withDeadlineAfter(options.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
+        return stubWithoutDeadline(filer).withDeadlineAfter(options.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static boolean hasNoResponse(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    private static FilerException withoutResponse(String what, Object filer, StatusRuntimeException failed, boolean wasSent) {
-        String text = what + " at filer " + filer + ": " + GrpcStatusText.of(failed.getStatus());
+    private static FilerException withoutResponse(String operation, Object filer, StatusRuntimeException failed, boolean wasSent) {
+        String text = operation + " at filer " + filer + ": " + GrpcStatusText.of(failed.getStatus());
         return wasSent
                 ? new FilerException(Reason.OUTCOME_UNKNOWN, text + "; no response received, the request may have taken effect", failed)
                 : new FilerException(Reason.UNREACHABLE, text, failed);
     }
 
-    private static long waitMillis(int round) {
-        return Math.min(MAX_WAIT_MILLIS, FIRST_WAIT_MILLIS << Math.min(round, 5));
+    private static long backoffMillis(int round) {
+        return Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(round, 5));
     }
 
-    private void pause(String what, long millis) throws FilerException {
+    private void pause(String operation, long millis) throws FilerException {
         try {
             options.ticker().sleep(Duration.ofMillis(millis));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new FilerException(Reason.UNREACHABLE, what + " was interrupted", interrupted);
+            throw new FilerException(Reason.UNREACHABLE, operation + " was interrupted", interrupted);
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryName;
-import dev.kelpfs.filerclient.FilerCalls.Repeat;
+import dev.kelpfs.filerclient.FilerCalls.RetrySafety;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.RpcChannels;
@@ -107,7 +107,7 @@ public final class FilerClient implements AutoCloseable {
 
     /** Returns the filer's configuration. */
     public GetFilerConfigurationResponse configuration() throws FilerException {
-        return calls.call("configuration request", Repeat.SAFE,
+        return calls.call("configuration request", RetrySafety.SAFE,
                 (filer, address) -> filer.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
@@ -116,8 +116,8 @@ public final class FilerClient implements AutoCloseable {
      *
      * @throws FilerException if no filer responds within the longer of this limit and the retry timeout
      */
-    public void requireAnswer(Duration limit) throws FilerException {
-        calls.call("configuration request", Repeat.SAFE, (filer, address) -> filer
+    public void requireReachable(Duration limit) throws FilerException {
+        calls.call("configuration request", RetrySafety.SAFE, (filer, address) -> filer
                 .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
@@ -129,7 +129,7 @@ public final class FilerClient implements AutoCloseable {
                 .setDirectory(name.directory()).setName(name.name()).build();
         try {
             return Optional.of(calls.call(
-                    "lookup of " + path, List.of(path), Repeat.SAFE, (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
+                    "lookup of " + path, List.of(path), RetrySafety.SAFE, (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
         } catch (FilerException failed) {
             if (failed.reason() == Reason.NOT_FOUND) return Optional.empty();
             throw failed;
@@ -142,7 +142,7 @@ public final class FilerClient implements AutoCloseable {
      */
     public long latestChangeNanos() throws FilerException {
         LookupDirectoryEntryRequest root = LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
-        return calls.call("lookup of /", Repeat.SAFE, (filer, address) -> filer.lookupDirectoryEntry(root).getLogTsNs());
+        return calls.call("lookup of /", RetrySafety.SAFE, (filer, address) -> filer.lookupDirectoryEntry(root).getLogTsNs());
     }
 
     /**
@@ -157,7 +157,7 @@ public final class FilerClient implements AutoCloseable {
         if (limit < 1) throw new IllegalArgumentException("page limit must be at least 1, got " + limit);
         ListEntriesRequest request = ListEntriesRequest.newBuilder()
                 .setDirectory(directory).setStartFromFileName(after).setPrefix(prefix).setLimit(limit).build();
-        return calls.call("listing of " + directory, List.of(directory), Repeat.SAFE, (filer, address) -> {
+        return calls.call("listing of " + directory, List.of(directory), RetrySafety.SAFE, (filer, address) -> {
             List<Entry> page = new ArrayList<>();
             filer.listEntries(request).forEachRemaining(response -> page.add(response.getEntry()));
             return page;
@@ -177,19 +177,19 @@ public final class FilerClient implements AutoCloseable {
     /** Like {@link #create}, but for a complete file, which path rules may protect from now on. */
     public CreateEntryResponse createComplete(CreateEntryRequest request) throws FilerException {
         return create(request, (filer, address) ->
-                extensions.ask(address, () -> entries(filer).store(request), () -> filer.createEntry(request)));
+                extensions.call(address, () -> entries(filer).store(request), () -> filer.createEntry(request)));
     }
 
     private CreateEntryResponse create(CreateEntryRequest request, FilerCalls.Request<CreateEntryResponse> sending) throws FilerException {
         String path = join(request.getDirectory(), request.getEntry().getName());
-        String what = "creation of " + path;
+        String operation = "creation of " + path;
         boolean isConditional = request.getOExcl() || request.hasCondition();
-        return calls.call(what, List.of(path), isConditional ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> {
+        return calls.call(operation, List.of(path), isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> {
             InBandError error = new InBandError(path);
             CreateEntryResponse response = sending.send(error.capture(filer), address);
             if (response.getError().isEmpty()) return response;
             ErrorCode code = FilerException.codeOf(response.getErrorCode(), error.code(response.getError()));
-            throw FilerException.of(what, address, code, response.getError());
+            throw FilerException.of(operation, address, code, response.getError());
         });
     }
 
@@ -210,7 +210,7 @@ public final class FilerClient implements AutoCloseable {
         boolean isConditional = request.hasCondition() || request.getExpectedExtendedCount() > 0;
         String path = join(request.getDirectory(), request.getEntry().getName());
         calls.call("update of " + path, List.of(path),
-                isConditional ? Repeat.UNSAFE : Repeat.SAFE, (filer, address) -> filer.updateEntry(request));
+                isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> filer.updateEntry(request));
     }
 
     /** Appends chunks to a file, creating it if necessary. */
@@ -218,7 +218,7 @@ public final class FilerClient implements AutoCloseable {
         EntryName name = EntryName.of(path);
         AppendToEntryRequest request = AppendToEntryRequest.newBuilder()
                 .setDirectory(name.directory()).setEntryName(name.name()).addAllChunks(chunks).build();
-        calls.call("append to " + path, List.of(path), Repeat.UNSAFE, (filer, address) -> filer.appendToEntry(request));
+        calls.call("append to " + path, List.of(path), RetrySafety.UNSAFE, (filer, address) -> filer.appendToEntry(request));
     }
 
     /** Returns the API for conditional changes (compare-and-set), which only Kelp filers support. */
@@ -228,7 +228,7 @@ public final class FilerClient implements AutoCloseable {
 
     /** Returns the cluster's capacity and usage. */
     public StatisticsResponse statistics() throws FilerException {
-        return calls.call("statistics request", Repeat.SAFE,
+        return calls.call("statistics request", RetrySafety.SAFE,
                 (filer, address) -> filer.statistics(StatisticsRequest.getDefaultInstance()));
     }
 
@@ -240,12 +240,12 @@ public final class FilerClient implements AutoCloseable {
      */
     public boolean delete(DeleteEntryRequest request) throws FilerException {
         String path = join(request.getDirectory(), request.getName());
-        String what = "deletion of " + path;
-        return calls.call(what, List.of(path), Repeat.SAFE, (filer, address) -> {
+        String operation = "deletion of " + path;
+        return calls.call(operation, List.of(path), RetrySafety.SAFE, (filer, address) -> {
             InBandError error = new InBandError(path);
             DeleteEntryResponse response = error.capture(filer).deleteEntry(request);
             if (response.getError().isEmpty()) return response.hasMetadataEvent();
-            throw FilerException.of(what, address, error.code(response.getError()), response.getError());
+            throw FilerException.of(operation, address, error.code(response.getError()), response.getError());
         });
     }
 
@@ -263,7 +263,7 @@ public final class FilerClient implements AutoCloseable {
         String from = join(request.getOldDirectory(), request.getOldName());
         String to = join(request.getNewDirectory(), request.getNewName());
         calls.call("rename of " + from + " to " + to, List.of(from, to),
-                Repeat.UNSAFE, (filer, address) -> filer.atomicRenameEntry(request));
+                RetrySafety.UNSAFE, (filer, address) -> filer.atomicRenameEntry(request));
     }
 
     /**
@@ -285,25 +285,25 @@ public final class FilerClient implements AutoCloseable {
         CacheRemoteObjectToLocalClusterRequest request = CacheRemoteObjectToLocalClusterRequest.newBuilder()
                 .setDirectory(name.directory()).setName(name.name()).build();
         // The response arrives only after the whole file is fetched, which is slow for large files.
-        return calls.call("remote fetch of " + path, List.of(path), Repeat.SAFE, (filer, address) ->
+        return calls.call("remote fetch of " + path, List.of(path), RetrySafety.SAFE, (filer, address) ->
                 filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS).cacheRemoteObjectToLocalCluster(request).getEntry());
     }
 
     /** Acquires, releases or renews file locks. Acquiring never blocks. Source: docs/protocol/filer.md, File locks */
     public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
-        return calls.call("lock request for " + request.getKey(), Repeat.SAFE, (filer, address) -> filer.posixLock(request));
+        return calls.call("lock request for " + request.getKey(), RetrySafety.SAFE, (filer, address) -> filer.posixLock(request));
     }
 
     /** Returns the value of a key in the filer's key-value store, or an empty value if the key does not exist. */
     public ByteString value(ByteString key) throws FilerException {
         KvGetRequest request = KvGetRequest.newBuilder().setKey(key).build();
-        return calls.call("key-value get", Repeat.SAFE, (filer, address) -> filer.kvGet(request).getValue());
+        return calls.call("key-value get", RetrySafety.SAFE, (filer, address) -> filer.kvGet(request).getValue());
     }
 
     /** Stores a value under a key. An empty value removes the key. */
     public void putValue(ByteString key, ByteString value) throws FilerException {
         KvPutRequest request = KvPutRequest.newBuilder().setKey(key).setValue(value).build();
-        calls.call("key-value put", Repeat.SAFE, (filer, address) -> {
+        calls.call("key-value put", RetrySafety.SAFE, (filer, address) -> {
             String error = filer.kvPut(request).getError();
             if (error.isEmpty()) return error;
             throw FilerException.of("key-value put", address, ErrorCode.OTHER, error);
@@ -320,15 +320,15 @@ public final class FilerClient implements AutoCloseable {
                 .setCount(1).setPath(path).setCollection(wanted.collection().text()).setReplication(wanted.replication())
                 .setTtlSec((int) wanted.ttl().duration().toSeconds()).setDiskType(wanted.diskType().tag())
                 .setDataCenter(wanted.dataCenter()).setRack(wanted.rack()).setDataNode(wanted.node()).build();
-        String what = "assignment for " + path;
-        return calls.call(what, List.of(path), Repeat.SAFE, (stub, address) -> {
+        String operation = "assignment for " + path;
+        return calls.call(operation, List.of(path), RetrySafety.SAFE, (stub, address) -> {
             InBandError error = new InBandError(path);
             SeaweedFilerBlockingStub filer = error.capture(stub);
-            AssignedData assigned = extensions.ask(address, () -> entries(filer).assign(request),
+            AssignedData assigned = extensions.call(address, () -> entries(filer).assign(request),
                     () -> AssignedData.newBuilder().setPlace(filer.assignVolume(request)).build());
             String message = assigned.getPlace().getError();
             if (message.isEmpty()) return assigned;
-            throw FilerException.of(what, address, error.code(message), message);
+            throw FilerException.of(operation, address, error.code(message), message);
         });
     }
 

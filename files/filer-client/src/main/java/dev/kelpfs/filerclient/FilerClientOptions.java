@@ -25,9 +25,9 @@ import java.util.List;
  */
 public record FilerClientOptions(
         List<ServerAddress> filers, Duration retryTimeout, Duration requestTimeout, long chunkMemoryBytes, Ticker ticker,
-        InstantSource clock, ClientTls tls, DataAccess access, int chunkBytes, boolean encryptsData, boolean sharesPatience) {
+        InstantSource clock, ClientTls tls, DataAccess access, int chunkBytes, boolean encryptsData, boolean sharesRetryTimeout) {
     private static final long CHUNK_MEMORY_BYTES = 64 << 20;
-    private static final Duration RESTART = Duration.ofSeconds(12);
+    private static final Duration RESTART_GRACE_PERIOD = Duration.ofSeconds(12);
 
     public FilerClientOptions {
         filers = List.copyOf(filers);
@@ -54,12 +54,12 @@ public record FilerClientOptions(
     public FilerClientOptions withRetryTimeout(Duration limit) {
         return new FilerClientOptions(
                 filers, limit, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 
     public FilerClientOptions withRequestTimeout(Duration limit) {
         return new FilerClientOptions(filers, retryTimeout, limit, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 
     /**
@@ -68,19 +68,19 @@ public record FilerClientOptions(
      */
     public FilerClientOptions forServer() {
         return new FilerClientOptions(
-                filers, RESTART, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData, true);
+                filers, RESTART_GRACE_PERIOD, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData, true);
     }
 
     /** Sets the memory limit for data, which must be at least one chunk. */
     public FilerClientOptions withChunkMemory(long bytes) {
         return new FilerClientOptions(filers, retryTimeout, requestTimeout, bytes, ticker, clock, tls, access, chunkBytes, encryptsData,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 
     public FilerClientOptions withTls(ClientTls changed) {
         return new FilerClientOptions(
                 filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, changed, access, chunkBytes, encryptsData,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 
     /**
@@ -89,19 +89,19 @@ public record FilerClientOptions(
     public FilerClientOptions withAccess(DataAccess changed) {
         return new FilerClientOptions(
                 filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, changed, chunkBytes, encryptsData,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 
     /** Sets the chunk size for new files; 0 uses the filer's. */
     public FilerClientOptions withChunksOf(int bytes) {
         return new FilerClientOptions(
                 filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, bytes, encryptsData,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 
     /** Encrypts all new data before it is sent to volume servers. The keys are stored in the files' entries. */
     public FilerClientOptions withEncryptedData() {
         return new FilerClientOptions(filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, true,
-                sharesPatience);
+                sharesRetryTimeout);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kelpfs.filerclient;
 
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.core.Rejection;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a request to an in-process or remote filer fails. The message describes the request and the reason. */
-public final class FilerException extends IOException implements Refusal {
+public final class FilerException extends IOException implements Rejection {
     private static final long serialVersionUID = 1L;
 
     /** Why a request failed. */
@@ -32,16 +32,16 @@ public final class FilerException extends IOException implements Refusal {
         /** A concurrent change is taking too long; try again. */
         BUSY,
         /** The cluster has no space for the data; the message describes what is lacking. */
-        NO_ROOM,
+        NO_SPACE,
         /** Rejected for another reason, given in the message. Nothing was changed. */
-        REFUSED,
+        REJECTED,
         /** No filer was reachable. Nothing was changed. */
         UNREACHABLE,
         /** The connection was lost or the request timed out; the change may or may not have been applied. */
         OUTCOME_UNKNOWN
     }
 
-    private static final String IN_LOG = "the filer rejected the request; see the server logs for details";
+    private static final String SEE_LOGS = "the filer rejected the request; see the server logs for details";
 
     private final Reason reason;
     private final String explanation;
@@ -64,14 +64,14 @@ public final class FilerException extends IOException implements Refusal {
         super(message, cause);
         this.reason = reason;
         // This may be any metadata store error, which could reveal a database address.
-        this.explanation = reason == Reason.REFUSED ? IN_LOG : explanation;
+        this.explanation = reason == Reason.REJECTED ? SEE_LOGS : explanation;
         this.isAfterUnansweredAttempt = false;
     }
 
-    private FilerException(FilerException refused) {
-        super(refused.getMessage() + "; an earlier attempt got no response and may have taken effect", refused);
-        this.reason = refused.reason;
-        this.explanation = refused.explanation;
+    private FilerException(FilerException rejected) {
+        super(rejected.getMessage() + "; an earlier attempt got no response and may have taken effect", rejected);
+        this.reason = rejected.reason;
+        this.explanation = rejected.explanation;
         this.isAfterUnansweredAttempt = true;
     }
 
@@ -98,8 +98,8 @@ public final class FilerException extends IOException implements Refusal {
     public boolean changedNothing() {
         // A failing metadata store may still have applied the change. Rejections with a known reason happen before the
         // store is called.
-        boolean isOfStore = reason == Reason.REFUSED && getCause() != null;
-        return reason != Reason.OUTCOME_UNKNOWN && !isOfStore && !isAfterUnansweredAttempt;
+        boolean isStoreError = reason == Reason.REJECTED && getCause() != null;
+        return reason != Reason.OUTCOME_UNKNOWN && !isStoreError && !isAfterUnansweredAttempt;
     }
 
     /** Returns whether a subscription failed because the requested events are older than the change log retention. */
@@ -125,7 +125,7 @@ public final class FilerException extends IOException implements Refusal {
     static FilerException of(String request, Object filer, ErrorCode code, String error) {
         String message = request + " at filer " + filer + ": " + error;
         return switch (code) {
-            case NO_SPACE -> new FilerException(Reason.NO_ROOM, message, ServerAddress.hideIn(error), null);
+            case NO_SPACE -> new FilerException(Reason.NO_SPACE, message, ServerAddress.redact(error), null);
             case CLUSTER_UNAVAILABLE ->
                 new FilerException(Reason.UNREACHABLE, message, "the volume servers are unavailable; try again later", null);
             default -> new FilerException(reasonOf(code), message, error, null);
@@ -159,7 +159,7 @@ public final class FilerException extends IOException implements Refusal {
             case READ_ONLY -> Reason.READ_ONLY;
             case WRITE_ONCE -> Reason.WRITE_ONCE;
             case BUSY -> Reason.BUSY;
-            default -> Reason.REFUSED;
+            default -> Reason.REJECTED;
         };
     }
 }

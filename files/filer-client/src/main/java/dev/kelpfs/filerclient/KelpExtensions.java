@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** Sends Kelp-only requests, falling back to the standard request for other filers. Thread-safe. */
 final class KelpExtensions {
-    private final Set<ServerAddress> without = ConcurrentHashMap.newKeySet();
+    private final Set<ServerAddress> unsupported = ConcurrentHashMap.newKeySet();
 
     /**
      * Calls a filer.
@@ -17,15 +17,15 @@ final class KelpExtensions {
      * @param extension the Kelp request
      * @param fallback the SeaweedFS request, for filers that do not support the Kelp one
      */
-    <A> A ask(ServerAddress filer, Supplier<A> own, Supplier<A> usual) {
-        if (!without.contains(filer)) {
+    <A> A call(ServerAddress filer, Supplier<A> extension, Supplier<A> fallback) {
+        if (!unsupported.contains(filer)) {
             try {
-                return own.get();
+                return extension.get();
             } catch (StatusRuntimeException failed) {
                 if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failed;
-                without.add(filer);
+                unsupported.add(filer);
             }
         }
-        return usual.get();
+        return fallback.get();
     }
 }

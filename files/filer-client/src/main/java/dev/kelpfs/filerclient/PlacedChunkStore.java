@@ -22,7 +22,7 @@ import java.util.List;
  */
 final class PlacedChunkStore implements ChunkStore {
     /** Each retry requests a new volume from the filer. */
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final FilerClient filer;
     private final KelpClient client;
@@ -41,15 +41,15 @@ final class PlacedChunkStore implements ChunkStore {
         NewFile plain = NewFile.of(chunk.bytes());
         NewFile file = chunk.gzipped() ? plain.gzipped() : plain;
         KelpException failed = null;
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             AssignedData assigned = filer.assign(path, placement);
             Assignment place = assignment(assigned.getPlace(), placement);
             try {
                 return client.upload(place, chunk.synced() || assigned.getSynced() ? file.synced() : file).id();
-            } catch (KelpException refused) {
+            } catch (KelpException uploadFailure) {
                 chunks.discard(List.of(place.id()));
-                if (failed != null) refused.addSuppressed(failed);
-                failed = refused;
+                if (failed != null) uploadFailure.addSuppressed(failed);
+                failed = uploadFailure;
             }
         }
         throw failed;

@@ -96,21 +96,21 @@ public final class Transaction {
     static <T> T run(EntriesGrpc.EntriesStub filer, LockedPaths begin, Step<T> step) throws IOException {
         Transaction transaction = new Transaction();
         filer.transact(transaction.responses);
-        boolean isOver = false;
+        boolean committed = false;
         try {
             transaction.send(TransactionRequest.newBuilder().setBegin(begin));
             for (;;) {
                 try {
                     T result = step.run(transaction);
                     transaction.commit();
-                    isOver = true;
+                    committed = true;
                     return result;
                 } catch (Restarted again) {
                     transaction.attempt++;
                 }
             }
         } finally {
-            if (!isOver) transaction.requests().cancel("transaction aborted", null);
+            if (!committed) transaction.requests().cancel("transaction aborted", null);
         }
     }
 
@@ -141,7 +141,7 @@ public final class Transaction {
         if (response.getResponseCase() == ResponseCase.RESTARTED) throw new Restarted();
         if (response.getResponseCase() == ResponseCase.OUTCOME) requireAccepted(response.getOutcome());
         if (response.getResponseCase() == expected) return response;
-        throw new FilerException(Reason.REFUSED, "unexpected filer response " + response.getResponseCase() + ", expected " + expected);
+        throw new FilerException(Reason.REJECTED, "unexpected filer response " + response.getResponseCase() + ", expected " + expected);
     }
 
     private static void requireAccepted(EntryOutcome outcome) throws FilerException {
@@ -156,7 +156,7 @@ public final class Transaction {
             case ENTRY_READ_ONLY -> throw new FilerException(Reason.READ_ONLY, outcome.getReason());
             case ENTRY_WRITE_ONCE -> throw new FilerException(Reason.WRITE_ONCE, outcome.getReason());
             case ENTRY_BUSY -> throw new FilerException(Reason.BUSY, outcome.getReason());
-            default -> throw new FilerException(Reason.REFUSED, outcome.getReason());
+            default -> throw new FilerException(Reason.REJECTED, outcome.getReason());
         }
     }
 

@@ -90,7 +90,7 @@ class SeaweedFilerErrorsTest {
         assertThat(catchThrowableOfType(FilerException.class, () -> client.delete(rmdir)).reason()).isEqualTo(Reason.NOT_EMPTY);
         assertThat(catchThrowableOfType(FilerException.class, () -> client.update(update)).reason()).isEqualTo(Reason.IS_DIRECTORY);
         // A store failure must not be mistaken for a missing entry.
-        assertThat(catchThrowableOfType(FilerException.class, () -> client.find("/broken/" + name)).reason()).isEqualTo(Reason.REFUSED);
+        assertThat(catchThrowableOfType(FilerException.class, () -> client.find("/broken/" + name)).reason()).isEqualTo(Reason.REJECTED);
     }
 
     @Test

@@ -43,7 +43,7 @@ public interface FilerStore extends AutoCloseable {
      * @param inclusive whether to include the row {@code from} itself
      * @param limit the number of rows to return, at least 1; fewer are returned only at the end of the directory
      */
-    List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException;
+    List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException;
 
     /**
      * Checks that a directory tree can be listed.
@@ -51,7 +51,7 @@ public interface FilerStore extends AutoCloseable {
      * @throws IOException if this directory or a descendant is stored without a listing, and so cannot be renamed with
      *     its contents
      */
-    default void requireLists(String directory) throws IOException {}
+    default void requireListableTree(String directory) throws IOException {}
 
     /** Returns the value of a key. */
     Optional<byte[]> value(byte[] key) throws IOException;
@@ -68,13 +68,13 @@ public interface FilerStore extends AutoCloseable {
      * Returns the maximum number of changes that {@link #write} applies atomically: all or none, and visible to readers
      * at the same instant. At least 1. The filer journals larger batches first and completes them after a crash.
      */
-    int mostTogether();
+    int maxAtomicChanges();
 
     /**
      * Returns the maximum total size of names and values in an atomic write, since a database may limit the request
      * size.
      */
-    default long mostBytesTogether() {
+    default long maxAtomicBytes() {
         return Long.MAX_VALUE;
     }
 

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupedReads<K> {
     private final Request<K> request;
-    private final int mostTogether;
+    private final int maxBatchSize;
     private final Semaphore free;
-    private final Queue<Waiting<K>> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<PendingRead<K>> queue = new ConcurrentLinkedQueue<>();
 
     /** One request to the database. */
     @FunctionalInterface
@@ -33,7 +33,7 @@ public final class GroupedReads<K> {
         List<Optional<byte[]>> read(List<K> keys) throws IOException;
     }
 
-    private static final class Waiting<K> {
+    private static final class PendingRead<K> {
         final K key;
         /**
          * Released when the value is available or the owning thread may issue the next request. Shared by all rows of
@@ -43,10 +43,10 @@ public final class GroupedReads<K> {
         Optional<byte[]> value = Optional.empty();
         @Nullable IOException failure;
         /** Whether a request has claimed this row. */
-        volatile boolean isTaken;
+        volatile boolean isClaimed;
         volatile boolean done;
 
-        Waiting(K key, Semaphore wakeUps) {
+        PendingRead(K key, Semaphore wakeUps) {
             this.key = key;
             this.wakeUps = wakeUps;
         }
@@ -58,9 +58,9 @@ public final class GroupedReads<K> {
      * @param requests the maximum number of in-flight requests
      * @param maxBatchSize the maximum number of rows per request
      */
-    public GroupedReads(int requests, int mostTogether, Request<K> request) {
+    public GroupedReads(int requests, int maxBatchSize, Request<K> request) {
         this.free = new Semaphore(requests);
-        this.mostTogether = mostTogether;
+        this.maxBatchSize = maxBatchSize;
         this.request = request;
     }
 
@@ -76,16 +76,16 @@ public final class GroupedReads<K> {
     /** Like {@link #read}, but for several rows, returned in order. */
     public List<Optional<byte[]>> readAll(List<K> keys) throws IOException {
         Semaphore wakeUps = new Semaphore(0);
-        List<Waiting<K>> rows = new ArrayList<>();
-        for (K key : keys) rows.add(new Waiting<>(key, wakeUps));
+        List<PendingRead<K>> rows = new ArrayList<>();
+        for (K key : keys) rows.add(new PendingRead<>(key, wakeUps));
         queue.addAll(rows);
         while (!rows.stream().allMatch(row -> row.done)) {
-            boolean isLeft = rows.stream().anyMatch(row -> !row.isTaken);
-            if (isLeft && free.tryAcquire()) readNext();
+            boolean hasUnclaimed = rows.stream().anyMatch(row -> !row.isClaimed);
+            if (hasUnclaimed && free.tryAcquire()) readNext();
             else wakeUps.acquireUninterruptibly();
         }
         List<Optional<byte[]>> values = new ArrayList<>();
-        for (Waiting<K> row : rows) {
+        for (PendingRead<K> row : rows) {
             if (row.failure != null) throw new IOException(row.failure.getMessage(), row.failure);
             values.add(row.value);
         }
@@ -93,28 +93,28 @@ public final class GroupedReads<K> {
     }
 
     private void readNext() {
-        List<Waiting<K>> group = new ArrayList<>();
+        List<PendingRead<K>> group = new ArrayList<>();
         try {
-            while (group.size() < mostTogether) {
-                Waiting<K> next = queue.poll();
+            while (group.size() < maxBatchSize) {
+                PendingRead<K> next = queue.poll();
                 if (next == null) break;
-                next.isTaken = true;
+                next.isClaimed = true;
                 group.add(next);
             }
             if (!group.isEmpty()) read(group);
         } finally {
             free.release();
-            for (Waiting<K> each : group) {
+            for (PendingRead<K> each : group) {
                 each.done = true;
                 each.wakeUps.release();
             }
             // A thread that arrived in the meantime is waiting and must issue the next request.
-            Waiting<K> next = queue.peek();
+            PendingRead<K> next = queue.peek();
             if (next != null) next.wakeUps.release();
         }
     }
 
-    private void read(List<Waiting<K>> group) {
+    private void read(List<PendingRead<K>> group) {
         try {
             List<Optional<byte[]>> values = request.read(group.stream().map(each -> each.key).toList());
             for (int i = 0; i < group.size(); i++) group.get(i).value = values.get(i);

@@ -37,8 +37,8 @@ public record StoreSettings(String type, String section, Configuration configura
         return section + "." + name;
     }
 
-    public String text(String name, String otherwise) {
-        return configuration.text(key(name)).filter(value -> !value.isEmpty()).orElse(otherwise);
+    public String text(String name, String defaultValue) {
+        return configuration.text(key(name)).filter(value -> !value.isEmpty()).orElse(defaultValue);
     }
 
     /** Returns the trimmed values of an array, or an empty list if it is not set. */
@@ -46,8 +46,8 @@ public record StoreSettings(String type, String section, Configuration configura
         return configuration.texts(key(name)).stream().map(String::strip).filter(value -> !value.isEmpty()).toList();
     }
 
-    public boolean flag(String name, boolean otherwise) throws ConfigurationException {
-        return configuration.flag(key(name), otherwise);
+    public boolean flag(String name, boolean defaultValue) throws ConfigurationException {
+        return configuration.flag(key(name), defaultValue);
     }
 
     /**
@@ -55,11 +55,11 @@ public record StoreSettings(String type, String section, Configuration configura
      *
      * @throws ConfigurationException if the value is not an integer within the inclusive bounds
      */
-    public int integer(String name, int otherwise, int least, int most) throws ConfigurationException {
-        long value = configuration.integer(key(name), otherwise);
-        if (value >= least && value <= most) return (int) value;
+    public int integer(String name, int defaultValue, int min, int max) throws ConfigurationException {
+        long value = configuration.integer(key(name), defaultValue);
+        if (value >= min && value <= max) return (int) value;
         throw new ConfigurationException(
-                key(name) + " must be between " + least + " and " + most + ", got " + value + " from " + configuration.origin(key(name)));
+                key(name) + " must be between " + min + " and " + max + ", got " + value + " from " + configuration.origin(key(name)));
     }
 
     /**
@@ -75,13 +75,13 @@ public record StoreSettings(String type, String section, Configuration configura
         variables.put(Configuration.variable("https.client.key"), text(privateKey, ""));
         try {
             return new TlsSettings(Configuration.of(variables), files).outgoingHttp().tls().orElseThrow().context();
-        } catch (ConfigurationException wrong) {
-            throw new ConfigurationException("cannot load the TLS files from " + key(authority) + ", " + key(certificate) + " and " + key(privateKey) + ": " + wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new ConfigurationException("cannot load the TLS files from " + key(authority) + ", " + key(certificate) + " and " + key(privateKey) + ": " + invalid.getMessage(), invalid);
         }
     }
 
     /** Rejects a setting that would affect or protect stored data but is not supported in this release. */
-    public void refuse(String name, String reason) throws ConfigurationException {
+    public void rejectUnsupported(String name, String reason) throws ConfigurationException {
         String value = text(name, "");
         if (value.isEmpty() || value.equalsIgnoreCase("false")) return;
         throw new ConfigurationException(key(name) + ", set by " + configuration.origin(key(name)) + ", is not supported: " + reason);

@@ -26,7 +26,7 @@ public record UnlistedDirectories(Set<String> paths) {
      *
      * @throws IOException if it has no listing, since an empty result would wrongly imply an empty directory
      */
-    public void requireList(String directory) throws IOException {
+    public void requireListable(String directory) throws IOException {
         if (!contains(directory)) return;
         throw new ConflictingStateException(directory + " is in superLargeDirectories in filer.toml and has no listing, so it cannot be listed, renamed or" + " deleted; its files can still be read, written and deleted by name");
     }
@@ -36,11 +36,11 @@ public record UnlistedDirectories(Set<String> paths) {
      *
      * @throws IOException if the directory or any descendant has no listing
      */
-    public void requireLists(String directory) throws IOException {
-        requireList(directory);
+    public void requireListableTree(String directory) throws IOException {
+        requireListable(directory);
         String below = directory.endsWith("/") ? directory : directory + "/";
         for (String path : paths) {
-            if (path.startsWith(below)) requireList(path);
+            if (path.startsWith(below)) requireListable(path);
         }
     }
 }

@@ -10,7 +10,7 @@ import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.ClusterReadiness;
 import dev.kelpfs.client.ClusterVolumeMap;
 import dev.kelpfs.client.KelpClient;
-import dev.kelpfs.client.SilentServers;
+import dev.kelpfs.client.UnresponsiveServers;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
@@ -58,7 +58,7 @@ import java.util.function.Consumer;
 /** Starts filers. */
 public final class FilerServer {
     private static final long CHUNK_MEMORY_BYTES = 64 << 20;
-    private static final Duration BETWEEN_RETENTIONS = Duration.ofHours(1);
+    private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
     private static final String NO_MESSAGES = "";
     private static final int MAJOR = 4;
     private static final int MINOR = 44;
@@ -100,7 +100,7 @@ public final class FilerServer {
         BucketPaths buckets = new BucketPaths(config.buckets());
         KelpClient client = server.addPart(KelpClient.connect(ClientOptions.of(config.masters())
                 .withChunksOf(0).withDeletedFiles().forServer()
-                .withTls(server.toOthers()),
+                .withTls(server.clientTls()),
                 id -> server.access().volumeReads().sign(id.toString())));
         client.follow();
         EntryStore store = server.addPart(StoreChoice.open(
@@ -110,10 +110,10 @@ public final class FilerServer {
         // Do not run right after startup: other filers may have been down too and still need the events.
         server.addPart(new PeriodicTask(
                 "change log retention", Thread.ofVirtual().name("kelp-filer-retention").factory(), environment.ticker(),
-                BETWEEN_RETENTIONS, () -> log.forget(store.eventRetention())).start());
+                RETENTION_INTERVAL, () -> log.dropOlderThan(store.eventRetention())).start());
         PathRulesFile rules = new PathRulesFile();
         KelpClient members = server.addPart(KelpClient.connect(ClientOptions.of(config.masters())
-                .askingOnce().withTls(server.toOthers())));
+                .withSingleAttempt().withTls(server.clientTls())));
         Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
         FileIdLeases leases = server.addPart(new FileIdLeases(client, log, environment.ticker(), environment.random()));
         PeerClient connections = server.addPart(new PeerClient(
@@ -122,37 +122,37 @@ public final class FilerServer {
                 new ClusterChunkStore(client), local,
                 new PeerVolumes(client, connections, server.access(), environment.ticker()), leases, log);
         PathPlacement placement = new PathPlacement(rules, buckets::of, config.placement());
-        Namespace names = server.addPart(Namespace.open(
+        Namespace namespace = server.addPart(Namespace.open(
                 store, log, environment.clock(), buckets, rules,
                 new ClusterData(members, config.group(), log.signature(), config.placement().collection(), chunks, placement)));
         // Several filers can share a database.
-        if (config.database().isEmpty()) server.addPart(new UnusedNames(names, members, log.signature(), environment.ticker()));
+        if (config.database().isEmpty()) server.addPart(new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
         ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
         ChunkReader reader = new ChunkReader(chunks, memory, server.threads());
-        server.addPart(rules).follow(names, log, reader);
+        server.addPart(rules).follow(namespace, log, reader);
         ChunkWriter writer = new ChunkWriter(chunks, memory, server.threads(), new SecureRandom());
         ChunkManifests manifests = new ChunkManifests(chunks);
-        FileWriter files = new FileWriter(writer, names, placement, config.http().files(), environment.clock());
+        FileWriter files = new FileWriter(writer, namespace, placement, config.http().files(), environment.clock());
         RemoteFiles remote = server.addPart(RemoteFiles.follow(
-                names, log, new RemoteFiles.Storing(files, reader, config.http().chunkBytes(), environment.clock(), server.threads()),
+                namespace, log, new RemoteFiles.StoreContext(files, reader, config.http().chunkBytes(), environment.clock(), server.threads()),
                 config.remoteEndpoints()));
-        ManifestWriter folding = new ManifestWriter(names, writer, placement, config.http().encryptsData());
-        KnownFilers others = KnownFilers.open(store, log, environment.ticker(), !config.group().isEmpty());
+        ManifestWriter manifestWriter = new ManifestWriter(namespace, writer, placement, config.http().encryptsData());
+        KnownFilers knownFilers = KnownFilers.open(store, log, environment.ticker(), !config.group().isEmpty());
         server.addPart(DataDeletions.start(
-                store, names, log, others, client, local, manifests, reader.reads(), config.buckets(), environment.ticker()));
+                store, namespace, log, knownFilers, client, local, manifests, reader.reads(), config.buckets(), environment.ticker()));
         ChunkProxy proxy = server.addPart(new ChunkProxy(
-                client, server.access(), connections, environment.tls().outgoing(), new SilentServers(environment.ticker())));
+                client, server.access(), connections, environment.tls().outgoing(), new UnresponsiveServers(environment.ticker())));
         ClusterReadiness readiness = new ClusterReadiness(members, server.channels(), environment.ticker());
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
-                readiness, names, files, reader, local, remote, manifests, folding, proxy, rules, buckets, config.http(),
+                readiness, namespace, files, reader, local, remote, manifests, manifestWriter, proxy, rules, buckets, config.http(),
                 server.access(), environment.clock(), environment.ticker(), environment.random());
         RequestMetrics metrics = new RequestMetrics(environment.metrics(), "SeaweedFS_filer_");
-        server.http(FilerRoutes.of(parts), options -> FilerRoutes.describing(options, config.http(), metrics));
+        server.http(FilerRoutes.of(parts), options -> FilerRoutes.decorate(options, config.http(), metrics));
         config.http().readOnlyPort().ifPresent(port -> server.http(
-                "readonly", port, FilerRoutes.readOnly(parts), options -> FilerRoutes.describing(options, config.http(), metrics)));
+                "readonly", port, FilerRoutes.readOnly(parts), options -> FilerRoutes.decorate(options, config.http(), metrics)));
         AtomicBoolean isStopping = new AtomicBoolean();
         FilerService.Parts service = new FilerService.Parts(
-                store, log, names, folding, new NamedLocks(store, log, environment.clock(), environment.random()), client, rules,
+                store, log, namespace, manifestWriter, new NamedLocks(store, log, environment.clock(), environment.random()), client, rules,
                 remote, config.placement(), config.http().listing().limit(), configurationResponse(config),
                 () -> server.address().toString(), environment.clock(), environment.ticker(), server.threads(), isStopping::get);
         server.grpc(FilerService.of(service));
@@ -161,12 +161,12 @@ public final class FilerServer {
         server.grpc(() -> ServerInterceptors.intercept(entries, new ResponseTrailers()));
         server.grpc(streams);
         Replication replication = new Replication(
-                new Replication.Parts(names, log, store, others, server.channels(), environment.ticker()), members, config.group());
+                new Replication.Parts(namespace, log, store, knownFilers, server.channels(), environment.ticker()), members, config.group());
         server.grpc(new ReplicationCalls(
-                new StateStream.Source(names, log, store, others, environment.ticker()), replication, server.threads()));
+                new StateStream.Source(namespace, log, store, knownFilers, environment.ticker()), replication, server.threads()));
         replication.catchUp();
         embedded.accept(new LocalFiles(
-                names, log, reader, local, remote, files, folding, config.buckets(), config.masters(), readiness));
+                namespace, log, reader, local, remote, files, manifestWriter, config.buckets(), config.masters(), readiness));
         ServerAddress self = server.listen();
         server.addPart(streams);
         // Closed before the port, whose shutdown waits several seconds for open-ended streams.
@@ -179,12 +179,12 @@ public final class FilerServer {
     }
 
     private static GetFilerConfigurationResponse configurationResponse(FilerConfig config) {
-        GetFilerConfigurationResponse.Builder about = GetFilerConfigurationResponse.newBuilder()
+        GetFilerConfigurationResponse.Builder response = GetFilerConfigurationResponse.newBuilder()
                 .setCollection(config.placement().collection()).setReplication(config.placement().replication())
                 .setMaxMb(config.http().chunkBytes() >> 20).setCipher(config.http().encryptsData())
                 .setDirBuckets(config.buckets().toString())
                 .setVersion(KelpVersion.full()).setFilerGroup(config.group()).setMajorVersion(MAJOR).setMinorVersion(MINOR);
-        config.masters().forEach(master -> about.addMasters(master.toString()));
-        return about.build();
+        config.masters().forEach(master -> response.addMasters(master.toString()));
+        return response.build();
     }
 }

@@ -27,8 +27,8 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PathRulesFile.class);
     private static final int MAX_BYTES = 8 << 20;
     /** How long startup waits for the volume servers that hold the file. */
-    private static final Duration START_WAIT = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile Optional<PathRules> loaded = Optional.empty();
@@ -42,11 +42,11 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     }
 
     /** Loads the file now and after every change. If it cannot be read now, keeps retrying in the background. */
-    void follow(Namespace names, ChangeLog log, ChunkReader chunks) {
-        log.watch(PathRules.FILE.parent(), () -> load(names, chunks));
-        thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(names, chunks));
+    void follow(Namespace namespace, ChangeLog log, ChunkReader chunks) {
+        log.watch(PathRules.FILE.parent(), () -> load(namespace, chunks));
+        thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(namespace, chunks));
         try {
-            if (!firstAttempt.await(START_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!firstAttempt.await(STARTUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("{} is still loading; writes are rejected until it is loaded", PathRules.FILE);
             }
         } catch (InterruptedException stopped) {
@@ -55,11 +55,11 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         isServing = true;
     }
 
-    private void loadFirst(Namespace names, ChunkReader chunks) {
+    private void loadFirst(Namespace namespace, ChunkReader chunks) {
         try {
-            while (!load(names, chunks)) {
+            while (!load(namespace, chunks)) {
                 firstAttempt.countDown();
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_INTERVAL);
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
@@ -73,14 +73,14 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
      *
      * @return false if the file could not be read and a retry may succeed
      */
-    private synchronized boolean load(Namespace names, ChunkReader chunks) {
+    private synchronized boolean load(Namespace namespace, ChunkReader chunks) {
         String consequence = loaded.isPresent() ? "keeping the previous rules" : "rejecting writes until it is loaded";
         try {
-            Optional<Entry> file = names.find(PathRules.FILE);
+            Optional<Entry> file = namespace.find(PathRules.FILE);
             loaded = Optional.of(file.isEmpty() ? PathRules.NONE : PathRules.parse(text(file.get(), chunks)));
             return true;
-        } catch (InvalidProtocolBufferException wrong) {
-            LOG.error("{} is invalid, {}; replace or delete it: {}", PathRules.FILE, consequence, wrong.getMessage());
+        } catch (InvalidProtocolBufferException invalid) {
+            LOG.error("{} is invalid, {}; replace or delete it: {}", PathRules.FILE, consequence, invalid.getMessage());
             return true;
         } catch (IOException unreadable) {
             if (!Thread.currentThread().isInterrupted()) {

@@ -3,7 +3,7 @@ package dev.kelpfs.filer;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.RocksDbStore;
-import dev.kelpfs.namespace.store.external.LevelDbNames;
+import dev.kelpfs.namespace.store.external.LevelDbMetadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -60,7 +60,7 @@ public final class StoreImport {
         disk.createPrivateDirectory(rows);
         Result copied;
         try (EntryStore target = RocksDbStore.open(names);
-                LevelDbNames old = LevelDbNames.open(from, rows, disk, () -> progress.accept(0))) {
+                LevelDbMetadata old = LevelDbMetadata.open(from, rows, disk, () -> progress.accept(0))) {
             copied = new Result(old.copyTo(target, progress), old.countLost());
             target.sync();
         }

@@ -8,7 +8,7 @@ import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
-import dev.kelpfs.filer.replication.NameCopy;
+import dev.kelpfs.filer.replication.MetadataCopy;
 import dev.kelpfs.filer.replication.Replication;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
@@ -27,12 +27,12 @@ import java.util.random.RandomGenerator;
  */
 public final class StoreMigration implements AutoCloseable {
     private final EntryStore store;
-    private final Namespace names;
-    private final NameCopy copy;
+    private final Namespace namespace;
+    private final MetadataCopy copy;
 
-    private StoreMigration(EntryStore store, Namespace names, NameCopy copy) {
+    private StoreMigration(EntryStore store, Namespace namespace, MetadataCopy copy) {
         this.store = store;
-        this.names = names;
+        this.namespace = namespace;
         this.copy = copy;
     }
 
@@ -57,11 +57,11 @@ public final class StoreMigration implements AutoCloseable {
                 new StoreOwner(environment.ticker, environment.random));
         try {
             ChangeLog log = ChangeLog.open(store, environment.clock, environment.random);
-            Namespace names = Namespace.open(
+            Namespace namespace = Namespace.open(
                     store, log, environment.clock, new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
-            KnownFilers others = KnownFilers.open(store, log, environment.ticker, false);
-            Replication.Parts parts = new Replication.Parts(names, log, store, others, environment.channels, environment.ticker);
-            return new StoreMigration(store, names, new NameCopy(filer, parts));
+            KnownFilers knownFilers = KnownFilers.open(store, log, environment.ticker, false);
+            Replication.Parts parts = new Replication.Parts(namespace, log, store, knownFilers, environment.channels, environment.ticker);
+            return new StoreMigration(store, namespace, new MetadataCopy(filer, parts));
         } catch (IOException | RuntimeException failed) {
             store.close();
             throw failed;
@@ -72,14 +72,14 @@ public final class StoreMigration implements AutoCloseable {
      * Returns the task that copies the metadata and verifies it once complete. Changes continue to be applied until
      * {@link #close}.
      */
-    public NameCopy copy() {
+    public MetadataCopy copy() {
         return copy;
     }
 
     @Override
     public void close() throws IOException {
         copy.close();
-        names.close();
+        namespace.close();
         store.close();
     }
 }

@@ -35,7 +35,7 @@ final class StoreSections {
             with(SQL_KEYS, "schema", "sslmode", "sslcert", "sslkey", "sslrootcert", "pgbouncer_compatible");
     private static final Set<String> MYSQL_KEYS = with(SQL_KEYS, "dsn", "enable_tls", "ca_crt", "client_crt", "tls_insecure_skip_verify");
     /** The supported stores and the keys that each one reads. */
-    private static final Map<String, Set<String>> BUILT = Map.ofEntries(
+    private static final Map<String, Set<String>> SUPPORTED = Map.ofEntries(
             Map.entry("redis", with(REDIS_KEYS, "address")),
             Map.entry("redis2", with(REDIS_KEYS, "address")),
             Map.entry("redis2_sentinel", with(REDIS_KEYS, "addresses", "masterName", "sentinel_username", "sentinel_password")),
@@ -48,7 +48,7 @@ final class StoreSections {
                     "servers", "username", "password", "key_prefix", "timeout", "tls_ca_file", "tls_client_crt_file",
                     "tls_client_key_file")));
     /** The unsupported stores, each mapped to its closest supported alternative. */
-    private static final Map<String, String> NEAREST = new TreeMap<>(Map.ofEntries(
+    private static final Map<String, String> CLOSEST_SUPPORTED = new TreeMap<>(Map.ofEntries(
             Map.entry("hbase", "[cassandra2]"), Map.entry("tikv", "[cassandra2]"), Map.entry("foundationdb", "[cassandra2]"),
             Map.entry("ydb", "[postgres2]"), Map.entry("mongodb", "[postgres2]"), Map.entry("arangodb", "[postgres2]"),
             Map.entry("elastic7", "[postgres2]"), Map.entry("elastic8", "[postgres2]"),
@@ -58,12 +58,12 @@ final class StoreSections {
             Map.entry("redis_lua_cluster", "[redis_cluster2]")));
 
     static final List<KnownKey> KEYS = Stream.of(
-                    BUILT.entrySet().stream().map(store -> KnownKey.read(store.getKey(), store.getValue().toArray(new String[0]))),
+                    SUPPORTED.entrySet().stream().map(store -> KnownKey.read(store.getKey(), store.getValue().toArray(new String[0]))),
                     all().map(store -> KnownKey.read(store, "enabled")),
                     EMBEDDED.stream().map(store -> KnownKey.read(store, DIRECTORY)),
                     // A store's remaining keys depend on its driver version.
                     all().map(store -> KnownKey.ignored(Set.of("filer"), store, "*", "*.*")),
-                    BUILT.entrySet().stream().map(store -> KnownKey.read(
+                    SUPPORTED.entrySet().stream().map(store -> KnownKey.read(
                             store.getKey() + ".*", with(store.getValue(), "enabled", "location").toArray(new String[0]))),
                     Stream.of(KnownKey.read(DatabaseChoice.PLUGIN + "*", "*")))
             .flatMap(lists -> lists).flatMap(List::stream).toList();
@@ -75,7 +75,7 @@ final class StoreSections {
     }
 
     private static Stream<String> all() {
-        return Stream.of(EMBEDDED, BUILT.keySet(), NEAREST.keySet()).flatMap(Set::stream).sorted();
+        return Stream.of(EMBEDDED, SUPPORTED.keySet(), CLOSEST_SUPPORTED.keySet()).flatMap(Set::stream).sorted();
     }
 
     /**
@@ -99,8 +99,8 @@ final class StoreSections {
             throw new ConfigurationException("[" + others.values().iterator().next() + "] is a path-specific store, which this release supports only if the default store is also a" + " database. Enable one, such as [redis2]");
         }
         String store = enabled.getFirst();
-        if (BUILT.containsKey(store) || store.startsWith(DatabaseChoice.PLUGIN)) return Optional.of(store);
-        throw new ConfigurationException(store + ".enabled is set by " + configuration.origin(store + ".enabled") + ", but this release does not support that metadata store. The closest supported store is " + NEAREST.get(store));
+        if (SUPPORTED.containsKey(store) || store.startsWith(DatabaseChoice.PLUGIN)) return Optional.of(store);
+        throw new ConfigurationException(store + ".enabled is set by " + configuration.origin(store + ".enabled") + ", but this release does not support that metadata store. The closest supported store is " + CLOSEST_SUPPORTED.get(store));
     }
 
     /** Returns the key that sets the embedded store's directory, if the file configures one. */
@@ -116,8 +116,8 @@ final class StoreSections {
     private static List<String> plugins(Configuration configuration) throws ConfigurationException {
         List<String> enabled = new ArrayList<>();
         for (String key : configuration.keysInFiles()) {
-            boolean isSwitch = key.startsWith(DatabaseChoice.PLUGIN) && key.endsWith(".enabled") && key.split("\\.").length == 3;
-            if (isSwitch && configuration.flag(key, false)) enabled.add(key.substring(0, key.lastIndexOf('.')));
+            boolean isEnabledKey = key.startsWith(DatabaseChoice.PLUGIN) && key.endsWith(".enabled") && key.split("\\.").length == 3;
+            if (isEnabledKey && configuration.flag(key, false)) enabled.add(key.substring(0, key.lastIndexOf('.')));
         }
         return enabled;
     }
@@ -136,8 +136,8 @@ final class StoreSections {
             if (parts.length != 3 || !parts[2].equals("location") || !stores.contains(parts[0])) continue;
             String section = parts[0] + "." + parts[1];
             if (!configuration.flag(section + ".enabled", false)) continue;
-            if (!BUILT.containsKey(parts[0])) {
-                throw new ConfigurationException("[" + section + "], set by " + configuration.origin(key) + ", is not supported as a path-specific store; use one of " + String.join(", ", new TreeSet<>(BUILT.keySet())));
+            if (!SUPPORTED.containsKey(parts[0])) {
+                throw new ConfigurationException("[" + section + "], set by " + configuration.origin(key) + ", is not supported as a path-specific store; use one of " + String.join(", ", new TreeSet<>(SUPPORTED.keySet())));
             }
             EntryPath location = location(key, configuration);
             for (EntryPath other : sections.keySet()) {
@@ -156,8 +156,8 @@ final class StoreSections {
             // Without the trailing slash, SeaweedFS stores different paths in this database, and also matches
             // directories whose names merely start with this one.
             if (!location.isRoot() && text.endsWith("/")) return location;
-        } catch (EntryPathException wrong) {
-            throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ": " + wrong.getMessage(), wrong);
+        } catch (EntryPathException invalid) {
+            throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ": " + invalid.getMessage(), invalid);
         }
         throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ", must be a non-root directory with a trailing slash, such as /archive/, got " + text);
     }

@@ -39,9 +39,9 @@ import org.junit.jupiter.api.Test;
  */
 class BadMessagesTest {
     /** The first assignment waits for new volumes. */
-    private static final int ANSWER_SECONDS = 60;
+    private static final int RESPONSE_TIMEOUT_SECONDS = 60;
     /** These RPCs stream changes until the client disconnects. */
-    private static final Set<String> ENDLESS = Set.of("SubscribeMetadata", "SubscribeLocalMetadata");
+    private static final Set<String> SUBSCRIPTIONS = Set.of("SubscribeMetadata", "SubscribeLocalMetadata");
 
     private static TestDirectory directory;
     private static FilerCluster cluster;
@@ -61,16 +61,16 @@ class BadMessagesTest {
     }
 
     @Test
-    void noRequestWithoutItsPartsBreaksTheFiler() throws Exception {
+    void emptyRequestsDoNotBreakFiler() throws Exception {
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty());
                 FilerClient filer = FilerClient.connect(FilerClientOptions.of(server.address()))) {
             List<Entry> before = filer.list("/", "", "", 100);
             for (MethodDescriptor<?, ?> method : SeaweedFilerGrpc.getServiceDescriptor().getMethods()) {
-                boolean isEndless = ENDLESS.contains(method.getBareMethodName());
-                Status status = sendEmpty(channels.to(server.address()), method, isEndless ? 1 : ANSWER_SECONDS);
+                boolean isSubscription = SUBSCRIPTIONS.contains(method.getBareMethodName());
+                Status status = sendEmpty(channels.to(server.address()), method, isSubscription ? 1 : RESPONSE_TIMEOUT_SECONDS);
                 String what = method.getBareMethodName() + ": " + status;
                 assertThat(status.getCode()).as(what).isNotEqualTo(Status.Code.INTERNAL);
-                if (!isEndless) assertThat(status.getCode()).as(what).isNotEqualTo(Status.Code.DEADLINE_EXCEEDED);
+                if (!isSubscription) assertThat(status.getCode()).as(what).isNotEqualTo(Status.Code.DEADLINE_EXCEEDED);
                 if (!status.isOk()) assertThat(status.getDescription()).as(what).isNotBlank().doesNotContain("Exception", "null");
             }
             assertThat(filer.list("/", "", "", 100)).isEqualTo(before);
@@ -99,7 +99,7 @@ class BadMessagesTest {
     }
 
     @Test
-    void numbersAtTheirLimitsDoNotBreakReading() throws Exception {
+    void extremeValuesDoNotBreakReads() throws Exception {
         FileChunk last = FileChunk.newBuilder().setOffset(Long.MAX_VALUE - 1).setSize(1)
                 .setFid(FileId.newBuilder().setVolumeId(-1).setFileKey(-1).setCookie(-1)).build();
         try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(server.address()))) {
@@ -112,9 +112,9 @@ class BadMessagesTest {
                 create(filer, file);
                 for (String range : List.of("bytes=0-9", "bytes=9223372036854775806-", "bytes=-9223372036854775807",
                         "bytes=99999999999999999999-", "bytes=9223372036854775807-9223372036854775807")) {
-                    RawHttpClient.RawResponse answer =
+                    RawHttpClient.RawResponse response =
                             RawHttpClient.send(server.address().http(), "HEAD", "/limits", Map.of("Range", range), new byte[0]);
-                    assertThat(answer.status()).as(range + " of " + chunk).isIn(200, 206, 400, 404, 416);
+                    assertThat(response.status()).as(range + " of " + chunk).isIn(200, 206, 400, 404, 416);
                 }
                 assertThat(RawHttpClient.send(server.address().http(), "GET", "/?limit=9223372036854775807",
                         Map.of("Accept", "application/json"), new byte[0]).status()).isIn(200, 400);
@@ -135,8 +135,8 @@ class BadMessagesTest {
     private static void create(FilerClient filer, Entry file) {
         try {
             filer.create(CreateEntryRequest.newBuilder().setDirectory("/").setEntry(file).build());
-        } catch (IOException refused) {
-            assertThat(refused.getMessage()).doesNotContain("Exception", "INTERNAL");
+        } catch (IOException rejected) {
+            assertThat(rejected.getMessage()).doesNotContain("Exception", "INTERNAL");
         }
     }
 }

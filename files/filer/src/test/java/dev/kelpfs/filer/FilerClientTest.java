@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the filer client library against a running filer. */
 class FilerClientTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
 
     private static TestDirectory directory;
     private static FilerCluster cluster;
@@ -92,8 +92,8 @@ class FilerClientTest {
         try {
             action.run();
             throw new AssertionError("expected a FilerException");
-        } catch (FilerException refused) {
-            return refused.reason();
+        } catch (FilerException rejected) {
+            return rejected.reason();
         } catch (IOException other) {
             throw new AssertionError(other);
         }
@@ -104,7 +104,7 @@ class FilerClientTest {
     }
 
     @Test
-    void aFileOfSeveralChunksComesBackInAnyPart() throws IOException {
+    void readsAnyRangeOfMultiChunkFile() throws IOException {
         byte[] content = new Seed(1).bytes(9 << 20);
         filer.data().store("/data/large", new ByteArrayInputStream(content), Entry.getDefaultInstance());
 
@@ -126,7 +126,7 @@ class FilerClientTest {
         assertThat(reasonOf(() -> filer.delete(rmdir))).isEqualTo(Reason.NOT_EMPTY);
         assertThat(reasonOf(() -> filer.rename(directory + "/missing", directory + "/other"))).isEqualTo(Reason.NOT_FOUND);
         assertThat(reasonOf(() -> filer.rename(directory + "/file", "/misleading"))).isEqualTo(Reason.IS_DIRECTORY);
-        assertThat(reasonOf(() -> filer.rename(directory, directory + "/below"))).isEqualTo(Reason.REFUSED);
+        assertThat(reasonOf(() -> filer.rename(directory, directory + "/below"))).isEqualTo(Reason.REJECTED);
         assertThat(reasonOf(() -> filer.find(directory + "/" + "n".repeat(5000)))).isEqualTo(Reason.NAME_TOO_LONG);
     }
 
@@ -152,7 +152,7 @@ class FilerClientTest {
      * as orphaned.
      */
     @Test
-    void filesWhoseWritersSkippedTheirDirectoriesAreListedFromAbove() throws IOException {
+    void listsImplicitParentDirectories() throws IOException {
         CreateEntryRequest alone = CreateEntryRequest.newBuilder()
                 .setDirectory("/alone/a/b").setEntry(Entry.newBuilder().setName("f")).setSkipCheckParentDirectory(true).build();
         filer.create(alone);
@@ -162,10 +162,10 @@ class FilerClientTest {
         assertThat(filer.find("/alone/a")).as("the writer expects to create the directory itself").isEmpty();
         Entry directory = Entry.newBuilder().setName("a").setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0700)).build();
-        CreateEntryRequest made = CreateEntryRequest.newBuilder().setDirectory("/alone").setEntry(directory).setOExcl(true).build();
-        filer.create(made);
+        CreateEntryRequest mkdir = CreateEntryRequest.newBuilder().setDirectory("/alone").setEntry(directory).setOExcl(true).build();
+        filer.create(mkdir);
         assertThat(filer.find("/alone/a").orElseThrow().getAttributes().getFileMode()).isEqualTo(EntryMode.DIRECTORY | 0700);
-        assertThat(reasonOf(() -> filer.create(made))).isEqualTo(Reason.ALREADY_EXISTS);
+        assertThat(reasonOf(() -> filer.create(mkdir))).isEqualTo(Reason.ALREADY_EXISTS);
 
         filer.rename("/alone/a/b", "/alone/moved");
         assertThat(filer.find("/alone/moved")).isPresent();
@@ -175,7 +175,7 @@ class FilerClientTest {
     }
 
     @Test
-    void refusalsHaveTheirReason() throws IOException {
+    void errorsCarryReason() throws IOException {
         store("/reasons/file", "x");
         CreateEntryRequest again = CreateEntryRequest.newBuilder()
                 .setDirectory("/reasons").setEntry(Entry.newBuilder().setName("file")).setOExcl(true).build();
@@ -186,7 +186,7 @@ class FilerClientTest {
     }
 
     @Test
-    void changesAreFollowedFromATimeOn() throws IOException {
+    void followsChangesFromTimestamp() throws IOException {
         store("/followed/before", "1");
         long start = filer.create(CreateEntryRequest.newBuilder()
                 .setDirectory("/followed").setEntry(Entry.newBuilder().setName("mark")).build()).getMetadataEvent().getTsNs();
@@ -201,7 +201,7 @@ class FilerClientTest {
 
     /** Regression test: shutdown used to wait five seconds for these streams and then cancel them. */
     @Test
-    void aStoppingFilerEndsTheStreamsOfItsEvents() throws IOException {
+    void shutdownEndsEventStreams() throws IOException {
         Server stopping = cluster.filer("stopping", UnaryOperator.identity());
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(stopping.address()).withRetryTimeout(Duration.ZERO));
                 ChangeStream changes = client.follow(SubscribeMetadataRequest.newBuilder()
@@ -214,20 +214,20 @@ class FilerClientTest {
     }
 
     @Test
-    void aTraversalGoesLevelByLevel() throws Exception {
+    void traversesBreadthFirst() throws Exception {
         for (String path : List.of("a/b/c", "a/d", "e/f")) store("/levels/" + path, "1");
         List<String> names = new ArrayList<>();
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
             SeaweedFilerGrpc.newBlockingStub(channels.to(server.address())).withDeadlineAfter(60, TimeUnit.SECONDS)
                     .traverseBfsMetadata(TraverseBfsMetadataRequest.newBuilder()
                             .setDirectory("/levels").addExcludedPrefixes("/levels/e/f").build())
-                    .forEachRemaining(answer -> names.add(answer.getEntry().getName()));
+                    .forEachRemaining(response -> names.add(response.getEntry().getName()));
         }
         assertThat(names).containsExactly("levels", "a", "e", "b", "d", "c");
     }
 
     @Test
-    void aReadIsRecordedOnceADay() throws Exception {
+    void updatesAtimeOncePerDay() throws Exception {
         Entry file = store("/read/file", "1");
         long stored = TimeUnit.SECONDS.toNanos(file.getAttributes().getMtime());
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
@@ -246,7 +246,7 @@ class FilerClientTest {
      * entry.
      */
     @Test
-    void aFileWithTwoNamesIsOneFileUntilTheLastIsGone() throws Exception {
+    void hardLinksShareDataUntilLastIsDeleted() throws Exception {
         store("/links/one", "old");
         Entry shared = filer.find("/links/one").orElseThrow().toBuilder()
                 .setHardLinkId(ByteString.copyFrom(new Seed(3).bytes(17))).setHardLinkCounter(2).build();
@@ -263,7 +263,7 @@ class FilerClientTest {
                 .setAttributes(changed.getAttributes().toBuilder().setFileSize(5).setFileMode(0600))).build());
         assertThat(read("/links/one")).isEqualTo("newer");
         assertThat(filer.find("/links/one").orElseThrow().getAttributes().getFileMode()).isEqualTo(0600);
-        Await.until("replaced data is deleted", LIMIT, () -> isGone(first));
+        Await.until("replaced data is deleted", TIMEOUT, () -> isDeleted(first));
 
         store("/links/other", "x");
         filer.rename("/links/other", "/links/one");
@@ -271,17 +271,17 @@ class FilerClientTest {
         assertThat(read("/links/one") + read("/links/three")).isEqualTo("xnewer");
         assertThat(filer.find("/links/three").orElseThrow().getHardLinkCounter()).isOne();
         filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/links").setName("three").setIsDeleteData(true).build());
-        Await.until("data is deleted with the last link", LIMIT, () -> isGone(FileId.parse(data.getFileId())));
+        Await.until("data is deleted with the last link", TIMEOUT, () -> isDeleted(FileId.parse(data.getFileId())));
     }
 
-    private static boolean isGone(FileId chunk) throws IOException {
+    private static boolean isDeleted(FileId chunk) throws IOException {
         try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.master()))) {
             return client.info(chunk).isEmpty();
         }
     }
 
     @Test
-    void aSymbolicLinkIsKeptAndNotFollowed() throws IOException {
+    void storesSymlinkWithoutFollowingIt() throws IOException {
         store("/symbolic/target/file", "x");
         Entry link = Entry.newBuilder().setName("link").setAttributes(FuseAttributes.newBuilder()
                 .setFileMode(EntryMode.SYMLINK | 0777).setSymlinkTarget("target").setMtime(5).setCrtime(5)).build();
@@ -300,7 +300,7 @@ class FilerClientTest {
 
     /** Regression test: a remote-only file has no chunks, so it used to read as all zeros. */
     @Test
-    void aFileWhoseContentIsElsewhereIsNotReadAsZeros() throws IOException {
+    void remoteOnlyFileIsNotReadAsZeros() throws IOException {
         filer.create(CreateEntryRequest.newBuilder().setDirectory("/elsewhere").setEntry(Entry.newBuilder().setName("f").setRemoteEntry(
                 RemoteEntry.newBuilder().setStorageName("cloud").setRemoteSize(100).setRemoteMtime(1_700_000_000))).build());
         Entry file = filer.find("/elsewhere/f").orElseThrow();
@@ -309,7 +309,7 @@ class FilerClientTest {
     }
 
     @Test
-    void keyValuesAreKept() throws IOException {
+    void storesKeyValuePairs() throws IOException {
         ByteString key = ByteString.copyFromUtf8("sync.offset");
         assertThat(filer.value(key)).isEqualTo(ByteString.EMPTY);
         filer.putValue(key, ByteString.copyFromUtf8("12"));
@@ -319,23 +319,23 @@ class FilerClientTest {
     }
 
     @Test
-    void theNextFilerIsAskedWhenOneIsAway() throws IOException {
-        ServerAddress away = new ServerAddress("127.0.0.1", 1, 1);
-        FilerClientOptions both = FilerClientOptions.of(away, server.address()).withRetryTimeout(Duration.ZERO);
+    void failsOverToNextFiler() throws IOException {
+        ServerAddress unreachable = new ServerAddress("127.0.0.1", 1, 1);
+        FilerClientOptions both = FilerClientOptions.of(unreachable, server.address()).withRetryTimeout(Duration.ZERO);
         try (FilerClient client = FilerClient.connect(both)) {
             assertThat(client.find("/")).isPresent();
         }
-        try (FilerClient client = FilerClient.connect(FilerClientOptions.of(away).withRetryTimeout(Duration.ZERO))) {
+        try (FilerClient client = FilerClient.connect(FilerClientOptions.of(unreachable).withRetryTimeout(Duration.ZERO))) {
             assertThatThrownBy(() -> client.find("/")).isInstanceOf(FilerException.class)
-                    .hasMessageContaining(away.toString()).hasMessageContaining("refused");
+                    .hasMessageContaining(unreachable.toString()).hasMessageContaining("refused");
         }
     }
 
     /** Otherwise the data of a file created by the first attempt would be deleted as unused. */
     @Test
-    void aRefusalAfterAnAttemptWithoutResponseDoesNotMeanThatNothingWasChanged() throws IOException {
+    void rejectionAfterLostResponseLeavesOutcomeUnknown() throws IOException {
         AtomicInteger attempts = new AtomicInteger();
-        io.grpc.Server losesOne = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
+        io.grpc.Server lossyServer = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
                 .addService(new SeaweedFilerGrpc.SeaweedFilerImplBase() {
                     @Override
                     public void createEntry(CreateEntryRequest request, StreamObserver<CreateEntryResponse> response) {
@@ -347,18 +347,18 @@ class FilerClientTest {
                         response.onCompleted();
                     }
                 }).build().start();
-        ServerAddress address = new ServerAddress("127.0.0.1", 1, losesOne.getPort());
+        ServerAddress address = new ServerAddress("127.0.0.1", 1, lossyServer.getPort());
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(address))) {
             CreateEntryRequest file = CreateEntryRequest.newBuilder()
                     .setDirectory("/rules").setEntry(Entry.newBuilder().setName("f")).build();
             for (boolean isCertain : List.of(false, true)) {
-                assertThatThrownBy(() -> client.create(file)).isInstanceOfSatisfying(FilerException.class, refused -> {
-                    assertThat(refused.reason()).isEqualTo(Reason.WRITE_ONCE);
-                    assertThat(refused.changedNothing()).isEqualTo(isCertain);
+                assertThatThrownBy(() -> client.create(file)).isInstanceOfSatisfying(FilerException.class, rejected -> {
+                    assertThat(rejected.reason()).isEqualTo(Reason.WRITE_ONCE);
+                    assertThat(rejected.changedNothing()).isEqualTo(isCertain);
                 });
             }
         } finally {
-            losesOne.shutdownNow();
+            lossyServer.shutdownNow();
         }
     }
 }

@@ -38,7 +38,7 @@ public final class FilerCluster implements AutoCloseable {
         @Override
         public DiskFile open(Path path, Open mode) throws IOException {
             DiskFile file = super.open(path, mode);
-            return path.toString().endsWith(".dat") ? new CountedFile(file, dataSyncs) : file;
+            return path.toString().endsWith(".dat") ? new SyncCountingFile(file, dataSyncs) : file;
         }
     };
     private final ClusterRuntime runtime = new ClusterRuntime(disk);
@@ -47,10 +47,10 @@ public final class FilerCluster implements AutoCloseable {
     private final Cluster cluster;
 
     /** Counts syncs. */
-    private static final class CountedFile extends ForwardingFile {
+    private static final class SyncCountingFile extends ForwardingFile {
         private final AtomicLong syncs;
 
-        CountedFile(DiskFile file, AtomicLong syncs) {
+        SyncCountingFile(DiskFile file, AtomicLong syncs) {
             super(file);
             this.syncs = syncs;
         }
@@ -91,7 +91,7 @@ public final class FilerCluster implements AutoCloseable {
     }
 
     /** Like {@link #filer}, but the filer reaches the volume server over HTTP, as a standalone filer process does. */
-    public Server filerAlone(String name, UnaryOperator<FilerConfig> changes) throws IOException {
+    public Server standaloneFiler(String name, UnaryOperator<FilerConfig> changes) throws IOException {
         return cluster.add(factory(name, changes).withoutLocalVolumes(), runtime::environment).server();
     }
 
@@ -124,9 +124,9 @@ public final class FilerCluster implements AutoCloseable {
     public void setRules(Server filer, String rules) {
         Entry file = Entry.newBuilder().setName("filer.conf").setContent(ByteString.copyFromUtf8(rules))
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build();
-        String refused = calls(filer)
+        String error = calls(filer)
                 .createEntry(CreateEntryRequest.newBuilder().setDirectory("/etc/seaweedfs").setEntry(file).build()).getError();
-        if (!refused.isEmpty()) throw new IllegalStateException(refused);
+        if (!error.isEmpty()) throw new IllegalStateException(error);
     }
 
     /** Stops the volume server. */

@@ -19,9 +19,9 @@ class PathRulesFileTest {
 
     /** Regression test: a filer that could not load its rules accepted writes to forbidden paths. */
     @Test
-    void aFilerThatCannotReadItsRulesTakesNoDataUntilItCan() throws Exception {
+    void rejectsWritesUntilRulesAreLoaded() throws Exception {
         try (TestDirectory directory = TestDirectory.create("path-rules-file"); FilerCluster cluster = FilerCluster.start(directory)) {
-            try (Server before = cluster.filerAlone("names", UnaryOperator.identity())) {
+            try (Server before = cluster.standaloneFiler("names", UnaryOperator.identity())) {
                 // Upload elsewhere and rename, because a file written there directly would be stored inline in its
                 // entry.
                 assertThat(put(before, "/elsewhere", RULES)).isEqualTo(201);
@@ -31,12 +31,12 @@ class PathRulesFileTest {
                 assertThat(put(before, "/fixed/a", "x")).isEqualTo(507);
             }
             cluster.stopVolumes();
-            Server filer = cluster.filerAlone("names", UnaryOperator.identity());
-            RawResponse refused = RawHttpClient.send(filer.address().http(), "PUT", "/free?saveInside=true", Map.of(), new byte[1]);
-            assertThat(refused.status()).isEqualTo(507);
-            assertThat(refused.text()).contains("/etc/seaweedfs/filer.conf cannot be read");
+            Server filer = cluster.standaloneFiler("names", UnaryOperator.identity());
+            RawResponse rejected = RawHttpClient.send(filer.address().http(), "PUT", "/free?saveInside=true", Map.of(), new byte[1]);
+            assertThat(rejected.status()).isEqualTo(507);
+            assertThat(rejected.text()).contains("/etc/seaweedfs/filer.conf cannot be read");
             cluster.startVolumes();
-            Await.until("the rules are loaded", Await.LONGEST, () -> put(filer, "/free?saveInside=true", "x") == 201);
+            Await.until("the rules are loaded", Await.MAX_TIMEOUT, () -> put(filer, "/free?saveInside=true", "x") == 201);
             assertThat(put(filer, "/fixed/a?saveInside=true", "x")).isEqualTo(507);
         }
     }

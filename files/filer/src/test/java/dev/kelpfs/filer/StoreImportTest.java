@@ -39,7 +39,7 @@ class StoreImportTest {
     Path directory;
 
     @Test
-    void copiesTheNamesOfAFilerOfSeaweedFs() throws Exception {
+    void importsSeaweedFilerMetadata() throws Exception {
         Path old = old();
         Map<Path, ByteString> before = files(old);
         List<Long> progress = new ArrayList<>();
@@ -83,13 +83,13 @@ class StoreImportTest {
         byte[] record = ByteBuffer.allocate(14 + hash.length + name.length()).order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(1 << 20).putInt(1).put((byte) 0).put((byte) (hash.length + name.length()))
                 .put(hash).put(name.getBytes(UTF_8)).array();
-        byte whole = 1;
+        byte fullType = 1;
         CRC32C sum = new CRC32C();
-        sum.update(whole);
+        sum.update(fullType);
         sum.update(record);
         int checksum = Integer.rotateRight((int) sum.getValue(), 15) + 0xa282ead8;
         byte[] fragment = ByteBuffer.allocate(7 + record.length).order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(checksum).putShort((short) record.length).put(whole).put(record).array();
+                .putInt(checksum).putShort((short) record.length).put(fullType).put(record).array();
         Path part = store.resolve("%02d".formatted((hash[hash.length - 1] & 0xff) % 8));
         try (Stream<Path> files = Files.list(part)) {
             Path log = files.filter(file -> file.toString().endsWith(".log")).max(Comparator.naturalOrder()).orElseThrow();
@@ -99,7 +99,7 @@ class StoreImportTest {
 
     /** In this layout, each bucket has a separate database. */
     @Test
-    void copiesBucketsFromTheirOwnDatabases() throws Exception {
+    void importsPerBucketDatabases() throws Exception {
         Path old = Path.of(StoreImportTest.class.getResource("filerldb3/_main").toURI()).getParent();
         assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), names -> { })).isEqualTo(new Result(6, 0));
         try (EntryStore store = RocksDbStore.open(directory.resolve("filer"))) {
@@ -111,7 +111,7 @@ class StoreImportTest {
     }
 
     @Test
-    void leavesNothingBehindWhenItFails() throws IOException {
+    void cleansUpOnFailure() throws IOException {
         Path store = directory.resolve("filer");
         assertThatThrownBy(() -> StoreImport.run(directory, store, RealDisk.create(), names -> { }))
                 .isInstanceOf(IOException.class).hasMessageContaining("filerldb2");

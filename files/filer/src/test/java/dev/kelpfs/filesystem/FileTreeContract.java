@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
@@ -51,11 +51,11 @@ abstract class FileTreeContract {
     abstract String name();
 
     @Test
-    void aCompleteFileIsProtectedWhereARuleSaysSo() throws IOException {
+    void wormRuleProtectsCompleteFile() throws IOException {
         EntryPath path = EntryPath.parse("/fixed/" + name());
         write(path, bytes(100));
-        assertRefused(Reason.WRITE_ONCE, () -> write(path, bytes(50)));
-        assertRefused(Reason.WRITE_ONCE, () -> files().change(List.of(path), changes -> {
+        assertRejected(Reason.WRITE_ONCE, () -> write(path, bytes(50)));
+        assertRejected(Reason.WRITE_ONCE, () -> files().change(List.of(path), changes -> {
             changes.delete(path);
             return path;
         }));
@@ -64,7 +64,7 @@ abstract class FileTreeContract {
 
     /** Otherwise mounts, WebDAV and other gateways could delete objects that only certain S3 users may delete. */
     @Test
-    void aLockedObjectIsDeletedOnlyByAGatewayThatChecksWhoMay() throws IOException {
+    void onlyAuthorizingGatewayDeletesLockedObject() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/locked");
         put(path, Entry.newBuilder()
                 .putExtended("Seaweed-X-Amz-Object-Lock-Mode", ByteString.copyFromUtf8("GOVERNANCE"))
@@ -73,17 +73,17 @@ abstract class FileTreeContract {
             changes.delete(path);
             return path;
         };
-        assertRefused(Reason.WRITE_ONCE, () -> files().change(List.of(path), deletion));
+        assertRejected(Reason.WRITE_ONCE, () -> files().change(List.of(path), deletion));
         files().changeObjects(List.of(path), deletion);
         assertThat(files().find(path)).isEmpty();
     }
 
     /** The parts of an upload are deleted when it completes. */
     @Test
-    void aRuleDoesNotProtectWhatIsUnfinished() throws IOException {
+    void wormRuleSkipsIncompleteFile() throws IOException {
         EntryPath path = EntryPath.parse("/fixed/part-" + name());
         files().change(List.of(path), changes -> {
-            changes.putUnfinished(path, entry(WrittenContent.NOTHING));
+            changes.putUnfinished(path, entry(WrittenContent.EMPTY));
             return path;
         });
         files().change(List.of(path), changes -> {
@@ -94,7 +94,7 @@ abstract class FileTreeContract {
     }
 
     @Test
-    void dataIsSyncedWhereARuleSaysSo() throws IOException {
+    void fsyncRuleSyncsData() throws IOException {
         write(EntryPath.parse("/synced/first-" + name()), bytes(10));
         long before = dataSyncs();
         write(EntryPath.parse("/synced/" + name()), bytes(10));
@@ -102,7 +102,7 @@ abstract class FileTreeContract {
     }
 
     @Test
-    void chunksAreAsLargeAsTheFilerWantsThem() throws IOException {
+    void usesFilerChunkSize() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/large");
         write(path, bytes(2_500_000));
         assertThat(files().find(path).orElseThrow().getChunksList()).extracting(FileChunk::getSize)
@@ -111,33 +111,33 @@ abstract class FileTreeContract {
     }
 
     @Test
-    void aFileGetsTheTimeToLiveOfItsPath() throws IOException {
+    void appliesPathTtl() throws IOException {
         EntryPath path = EntryPath.parse("/short/" + name());
         write(path, bytes(10));
         assertThat(files().find(path).orElseThrow().getAttributes().getTtlSec()).isBetween(3_500, 3_600);
     }
 
     @Test
-    void nothingIsStoredWhereThatIsForbidden() {
+    void rejectsWritesToReadOnlyPath() {
         assertThatThrownBy(() -> write(EntryPath.parse("/closed/" + name()), bytes(10))).hasMessageContaining("read only");
     }
 
     /** Otherwise the data of a rejected file would leak. */
     @Test
-    void theContentOfARefusedFileIsDeleted() throws Exception {
+    void deletesDataOfRejectedFile() throws Exception {
         EntryPath path = EntryPath.parse("/" + name() + "/directory/file");
         write(path, bytes(10));
         List<FileChunk> stored = new ArrayList<>();
-        assertRefused(Reason.IS_DIRECTORY, () -> files().write(
-                path.parent(), new ByteArrayInputStream(bytes(10)), WriteTerms.of("", 10), written -> {
+        assertRejected(Reason.IS_DIRECTORY, () -> files().write(
+                path.parent(), new ByteArrayInputStream(bytes(10)), WriteSpec.of("", 10), written -> {
                     stored.addAll(written.chunks());
                     return entry(written);
                 }, entry -> put(path.parent(), entry)));
-        Await.until("the data is deleted", Await.LONGEST, () -> !isStored(ChunkIds.of(stored.getFirst()).orElseThrow()));
+        Await.until("the data is deleted", Await.MAX_TIMEOUT, () -> !isStored(ChunkIds.of(stored.getFirst()).orElseThrow()));
     }
 
     @Test
-    void aStepThatFailsChangesNothing() throws IOException {
+    void failedStepChangesNothing() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/given-up");
         assertThatThrownBy(() -> files().change(List.of(path), changes -> {
             changes.put(path, Entry.getDefaultInstance());
@@ -147,7 +147,7 @@ abstract class FileTreeContract {
     }
 
     @Test
-    void aDirectoryMovesWithItsContents() throws IOException {
+    void movesDirectoryWithContents() throws IOException {
         EntryPath from = EntryPath.parse("/" + name() + "/from");
         EntryPath to = EntryPath.parse("/" + name() + "/to");
         write(from.child("b"), bytes(10));
@@ -159,14 +159,14 @@ abstract class FileTreeContract {
         assertThat(files().find(from)).isEmpty();
     }
 
-    private static void assertRefused(Reason reason, ThrowingCallable request) {
+    private static void assertRejected(Reason reason, ThrowingCallable request) {
         assertThatExceptionOfType(FilerException.class).isThrownBy(request)
-                .satisfies(refused -> assertThat(refused.reason()).as(refused.getMessage()).isEqualTo(reason));
+                .satisfies(rejected -> assertThat(rejected.reason()).as(rejected.getMessage()).isEqualTo(reason));
     }
 
     private EntryPath write(EntryPath path, byte[] content) throws IOException {
         return files().write(
-                path, new ByteArrayInputStream(content), WriteTerms.of("", content.length), FileTreeContract::entry,
+                path, new ByteArrayInputStream(content), WriteSpec.of("", content.length), FileTreeContract::entry,
                 entry -> put(path, entry));
     }
 

@@ -55,7 +55,7 @@ class FileTreeTest {
 
     /** Writes files the way {@code weed filer.copy} does. */
     @Test
-    void aFileOfTheClientLibraryIsProtectedWhereARuleSaysSo() throws IOException {
+    void wormRuleProtectsClientLibraryWrites() throws IOException {
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(filer.address()))) {
             store(client, "/fixed/copied", "first");
             assertThatExceptionOfType(FilerException.class).isThrownBy(() -> store(client, "/fixed/copied", "second"))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerCluster;
@@ -37,17 +37,17 @@ class OpenFileTest {
 
     /** A file tree that injects failures on demand. */
     private static final class FaultyTree extends ForwardingFileTree {
-        volatile int refusedPieces;
-        volatile boolean losesAnswer;
+        volatile int piecesToFail;
+        volatile boolean dropsResponse;
 
         FaultyTree(FileTree files) {
             super(files);
         }
 
         @Override
-        public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
-            if (refusedPieces > 0) {
-                refusedPieces--;
+        public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
+            if (piecesToFail > 0) {
+                piecesToFail--;
                 throw new IOException("no volume server responds");
             }
             return super.store(path, content, terms);
@@ -56,8 +56,8 @@ class OpenFileTest {
         @Override
         public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
             T result = super.change(paths, step);
-            if (!losesAnswer) return result;
-            losesAnswer = false;
+            if (!dropsResponse) return result;
+            dropsResponse = false;
             throw new IOException("connection lost before the response arrived");
         }
     }
@@ -102,11 +102,11 @@ class OpenFileTest {
 
     /** Regression test: the new content was committed with a hole in it. */
     @Test
-    void afterAPieceWasLostNothingIsCommitted() throws Exception {
+    void commitFailsAfterLostPiece() throws Exception {
         store("the old content");
         OpenFile file = open();
         file.truncate(0);
-        files.refusedPieces = 1;
+        files.piecesToFail = 1;
         assertThatThrownBy(() -> {
             for (int i = 0; i < 5; i++) write(file, new byte[PIECE_BYTES], (long) i * PIECE_BYTES);
             file.commit();
@@ -117,7 +117,7 @@ class OpenFileTest {
     }
 
     @Test
-    void whatOthersChangeMeanwhileStays() throws Exception {
+    void preservesConcurrentChanges() throws Exception {
         store("0123456789");
         OpenFile reader = open();
         OpenFile other = open();
@@ -132,7 +132,7 @@ class OpenFileTest {
     }
 
     @Test
-    void aFileThatNobodyChangesHereFollowsOthers() throws Exception {
+    void unmodifiedFileSeesRemoteChanges() throws Exception {
         store("old");
         OpenFile reader = open();
         store("much newer");
@@ -144,19 +144,19 @@ class OpenFileTest {
     }
 
     @Test
-    void dataThatTheFilerMayHaveIsNotDeleted() throws Exception {
+    void keepsDataIfCommitOutcomeIsUnknown() throws Exception {
         store("old");
         OpenFile file = open();
         file.truncate(0);
         write(file, "new".getBytes(UTF_8), 0);
-        files.losesAnswer = true;
+        files.dropsResponse = true;
         assertThatThrownBy(file::commit).hasMessageContaining("before the response arrived");
         file.discard();
         assertThat(content()).isEqualTo("new");
     }
 
     @Test
-    void aPartOfAnUploadIsNoFurtherNameOfTheFile() throws Exception {
+    void partialUploadDoesNotInheritHardLink() throws Exception {
         store("whole");
         EntryPath part = PATH.parent().child("file.part");
         files.change(List.of(PATH), changes -> {

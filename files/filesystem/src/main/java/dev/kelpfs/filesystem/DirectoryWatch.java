@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectoryWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryWatch.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final FilerClient filer;
     private final EntryPath directory;
@@ -41,27 +41,27 @@ final class DirectoryWatch implements AutoCloseable {
     }
 
     private void run() {
-        boolean isLost = false;
+        boolean isDisconnected = false;
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 ChangeStream changes = open(filer.latestChangeNanos());
                 // Earlier changes are picked up by reading the current state.
                 action.run();
-                isLost = false;
+                isDisconnected = false;
                 for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
-                    if (isHere(next.get())) action.run();
+                    if (isInDirectory(next.get())) action.run();
                 }
             } catch (FilerException failed) {
                 if (isClosed()) return;
-                if (!isLost) LOG.warn("cannot watch {} until the filer responds: {}", directory, failed.getMessage());
-                isLost = true;
+                if (!isDisconnected) LOG.warn("cannot watch {} until the filer responds: {}", directory, failed.getMessage());
+                isDisconnected = true;
             }
             if (isClosed() || !pause()) return;
         }
     }
 
     /** Returns whether the event is directly in this directory. The filer also sends changes in subdirectories. */
-    private boolean isHere(SubscribeMetadataResponse event) {
+    private boolean isInDirectory(SubscribeMetadataResponse event) {
         return event.getDirectory().equals(directory.toString())
                 || event.getEventNotification().getNewParentPath().equals(directory.toString());
     }
@@ -80,7 +80,7 @@ final class DirectoryWatch implements AutoCloseable {
 
     private static boolean pause() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_INTERVAL);
             return true;
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();

@@ -1,7 +1,7 @@
 package dev.kelpfs.filesystem;
 
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.entry.EntryPath;
@@ -89,14 +89,14 @@ public interface FileTree extends EntryLookup {
      * @param preparation validates the content once it is fully stored
      */
     <P, T> T write(
-            EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException;
 
     /**
      * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must
      * {@link #discard} the part.
      */
-    WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException;
+    WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException;
 
     /** Deletes data that no entry references. */
     void discard(Collection<FileChunk> unused) throws IOException;

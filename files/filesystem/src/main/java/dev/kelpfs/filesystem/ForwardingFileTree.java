@@ -1,7 +1,7 @@
 package dev.kelpfs.filesystem;
 
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.entry.EntryPath;
@@ -55,13 +55,13 @@ public abstract class ForwardingFileTree implements FileTree {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
         return files.write(path, content, terms, preparation, step);
     }
 
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
         return files.store(path, content, terms);
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.filesystem;
 
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.core.Ticker;
@@ -34,7 +34,7 @@ public final class LocalFileTree implements FileTree {
         this.files = files;
     }
 
-    private record Folding(EntryPath path, Entry entry) {}
+    private record WrittenEntry(EntryPath path, Entry entry) {}
 
     @Override
     public EntryPath buckets() {
@@ -43,48 +43,48 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
-        if (!MemoryReads.isOn()) return files.names().find(path);
+        if (!MemoryReads.isActive()) return files.namespace().find(path);
         Optional<Entry> known = MemoryReads.known(path);
-        return known.isPresent() ? known : Optional.of(files.names().findNow(path).orElseThrow(MemoryReads::unknown));
+        return known.isPresent() ? known : Optional.of(files.namespace().findNow(path).orElseThrow(MemoryReads::wouldBlock));
     }
 
     @Override
     public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-        MemoryReads.requireWaiting();
-        files.names().list(directory, names, visitor::test);
+        MemoryReads.requireBlockingAllowed();
+        files.namespace().list(directory, names, visitor::test);
     }
 
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return change(step, together -> files.names().change(paths, together));
+        return change(step, transaction -> files.namespace().change(paths, transaction));
     }
 
     @Override
     public <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return change(step, together -> files.names().changeObjects(paths, together));
+        return change(step, transaction -> files.namespace().changeObjects(paths, transaction));
     }
 
     private interface Transactions<T> {
-        T run(Namespace.Transactional<T> together) throws NamespaceException, IOException;
+        T run(Namespace.Transactional<T> transaction) throws NamespaceException, IOException;
     }
 
     private <T> T change(Step<T> step, Transactions<T> names) throws IOException {
-        MemoryReads.requireWaiting();
-        List<Folding> written = new ArrayList<>();
+        MemoryReads.requireBlockingAllowed();
+        List<WrittenEntry> written = new ArrayList<>();
         try {
             T result = names.run(changes -> {
                 written.clear();
-                return step.run(new Local(changes, written));
+                return step.run(new LocalChanges(changes, written));
             });
-            written.forEach(each -> files.folding().written(each.path, each.entry));
+            written.forEach(each -> files.manifestWriter().written(each.path, each.entry));
             return result;
-        } catch (NamespaceException refused) {
-            throw failure(refused);
+        } catch (NamespaceException rejected) {
+            throw failure(rejected);
         }
     }
 
-    private static FilerException failure(NamespaceException refused) {
-        FilerException.Reason reason = switch (refused.reason()) {
+    private static FilerException failure(NamespaceException rejected) {
+        FilerException.Reason reason = switch (rejected.reason()) {
             case NOT_FOUND -> FilerException.Reason.NOT_FOUND;
             case ALREADY_EXISTS -> FilerException.Reason.ALREADY_EXISTS;
             case IS_DIRECTORY -> FilerException.Reason.IS_DIRECTORY;
@@ -95,12 +95,12 @@ public final class LocalFileTree implements FileTree {
             case READ_ONLY -> FilerException.Reason.READ_ONLY;
             case WRITE_ONCE -> FilerException.Reason.WRITE_ONCE;
             case BUSY -> FilerException.Reason.BUSY;
-            case INVALID -> FilerException.Reason.REFUSED;
+            case INVALID -> FilerException.Reason.REJECTED;
         };
-        return new FilerException(reason, String.valueOf(refused.getMessage()));
+        return new FilerException(reason, String.valueOf(rejected.getMessage()));
     }
 
-    private record Local(dev.kelpfs.namespace.Changes changes, List<Folding> written) implements Changes {
+    private record LocalChanges(dev.kelpfs.namespace.Changes changes, List<WrittenEntry> written) implements Changes {
         @Override
         public Optional<Entry> find(EntryPath path) throws IOException {
             return changes.find(path);
@@ -128,9 +128,9 @@ public final class LocalFileTree implements FileTree {
 
         private void put(EntryPath path, Entry entry, WriteOptions options) throws IOException {
             try {
-                written.add(new Folding(path, changes.create(path, entry, options)));
-            } catch (NamespaceException refused) {
-                throw failure(refused);
+                written.add(new WrittenEntry(path, changes.create(path, entry, options)));
+            } catch (NamespaceException rejected) {
+                throw failure(rejected);
             }
         }
 
@@ -147,33 +147,33 @@ public final class LocalFileTree implements FileTree {
         private void delete(EntryPath path, DeleteOptions options) throws IOException {
             try {
                 changes.delete(path, options);
-            } catch (NamespaceException refused) {
-                throw failure(refused);
+            } catch (NamespaceException rejected) {
+                throw failure(rejected);
             }
         }
     }
 
     @Override
     public void rename(EntryPath from, EntryPath to) throws IOException {
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         try {
-            files.names().rename(from, to, RenameOptions.DEFAULT);
-        } catch (NamespaceException refused) {
-            throw failure(refused);
+            files.namespace().rename(from, to, RenameOptions.DEFAULT);
+        } catch (NamespaceException rejected) {
+            throw failure(rejected);
         }
     }
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         return files.writer().write(path, content, terms, preparation, step);
     }
 
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
-        MemoryReads.requireWaiting();
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
+        MemoryReads.requireBlockingAllowed();
         return files.writer().store(path, content, terms);
     }
 
@@ -184,21 +184,21 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public Entry fetch(EntryPath path, Entry entry) throws IOException {
-        if (!RemoteFiles.isElsewhere(entry)) return entry;
-        MemoryReads.requireWaiting();
-        return files.remote().keep(path, entry);
+        if (!RemoteFiles.isRemoteOnly(entry)) return entry;
+        MemoryReads.requireBlockingAllowed();
+        return files.remote().ensureLocal(path, entry);
     }
 
     @Override
     public InputStream open(List<FileChunk> chunks, long offset, long length) {
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         return files.reader().open(chunks, offset, length);
     }
 
     /** Returns a content source whose chunks the in-process volume server sends directly, with zero-copy. */
     @Override
     public ContentSource content(List<FileChunk> chunks, long bytes) {
-        MemoryReads.noteContent(chunks, bytes);
+        MemoryReads.recordContent(chunks, bytes);
         ContentSource streamed = FileTree.super.content(chunks, bytes);
         boolean hasManifest = chunks.stream().anyMatch(FileChunk::getIsChunkManifest);
         return files.local().isEmpty() || hasManifest ? streamed
@@ -212,7 +212,7 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public void readChanges(long afterNanos, long untilNanos, Visitor visitor) throws IOException {
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         files.log().read(afterNanos, event -> {
             if (event.getTsNs() > untilNanos) return false;
             visitor.visit(event);
@@ -222,9 +222,9 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public void follow(long afterNanos, Follower follower) throws IOException {
-        MemoryReads.requireWaiting();
-        long forgotten = files.log().droppedUntilNanos();
-        if (afterNanos != 0 && afterNanos < forgotten) throw new ForgottenChangesException("the filer retains only changes after " + forgotten);
+        MemoryReads.requireBlockingAllowed();
+        long droppedUntilNanos = files.log().droppedUntilNanos();
+        if (afterNanos != 0 && afterNanos < droppedUntilNanos) throw new ForgottenChangesException("the filer retains only changes after " + droppedUntilNanos);
         new Subscription(files.log(), Ticker.system(), RemoteFileTree.changes(buckets(), afterNanos), follower::next).run(() -> false);
     }
 

@@ -40,12 +40,12 @@ public final class MemoryReads {
     public record SmallFile(FileId id, long bytes) {}
 
     /** Aborts an attempt. The handler has had no side effects. */
-    public static final class WouldWaitException extends RuntimeException {
+    public static final class WouldBlockException extends RuntimeException {
         private static final long serialVersionUID = 1L;
         @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace; shared to avoid allocation on the read path
-        private static final WouldWaitException ONLY = new WouldWaitException();
+        private static final WouldBlockException INSTANCE = new WouldBlockException();
 
-        private WouldWaitException() {
+        private WouldBlockException() {
             super("cannot be served from memory", null, false, false);
         }
     }
@@ -55,8 +55,8 @@ public final class MemoryReads {
      *
      * @throws WouldBlockException if it needs a thread that may block
      */
-    public <T> T during(Callable<T> handling) throws Exception {
-        return ScopedValue.where(CURRENT, this).call(handling::call);
+    public <T> T during(Callable<T> handler) throws Exception {
+        return ScopedValue.where(CURRENT, this).call(handler::call);
     }
 
     /**
@@ -67,7 +67,7 @@ public final class MemoryReads {
     }
 
     /** Returns whether the caller must not block. */
-    static boolean isOn() {
+    static boolean isActive() {
         return CURRENT.isBound();
     }
 
@@ -78,16 +78,16 @@ public final class MemoryReads {
     }
 
     /** Aborts the current attempt, if any. Called before every blocking operation. */
-    public static void requireWaiting() {
-        if (isOn()) throw unknown();
+    public static void requireBlockingAllowed() {
+        if (isActive()) throw wouldBlock();
     }
 
-    static WouldWaitException unknown() {
-        return WouldWaitException.ONLY;
+    static WouldBlockException wouldBlock() {
+        return WouldBlockException.INSTANCE;
     }
 
     /** Records the content that the response will carry. */
-    static void noteContent(List<FileChunk> chunks, long bytes) {
-        if (isOn()) CURRENT.get().file = LocalContent.onlyChunk(chunks, bytes).map(id -> new SmallFile(id, bytes));
+    static void recordContent(List<FileChunk> chunks, long bytes) {
+        if (isActive()) CURRENT.get().file = LocalContent.onlyChunk(chunks, bytes).map(id -> new SmallFile(id, bytes));
     }
 }

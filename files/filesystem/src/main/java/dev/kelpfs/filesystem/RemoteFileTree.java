@@ -1,7 +1,7 @@
 package dev.kelpfs.filesystem;
 
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /** Accesses a filer in another process. */
 public final class RemoteFileTree implements FileTree, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFileTree.class);
-    private static final int FIRST_PAGE = 16;
-    private static final int LARGEST_PAGE = 1024;
+    private static final int INITIAL_PAGE_SIZE = 16;
+    private static final int MAX_PAGE_SIZE = 1024;
     /** Number of attempts to reach a filer at startup. Each lasts as long as the client's retry timeout. */
     private static final int START_ATTEMPTS = 4;
 
@@ -69,9 +69,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     private static void requireTransactions(FilerClient client, FilerClientOptions options) throws IOException {
         try {
             client.conditionally().transact(List.of(), changes -> true);
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.REFUSED) throw refused;
-            throw new IOException("the filer at " + options.filers() + " does not support multi-entry transactions, which this gateway requires;" + " run Kelp's weed filer there (" + refused.getMessage() + ")", refused);
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.REJECTED) throw rejected;
+            throw new IOException("the filer at " + options.filers() + " does not support multi-entry transactions, which this gateway requires;" + " run Kelp's weed filer there (" + rejected.getMessage() + ")", rejected);
         }
     }
 
@@ -108,7 +108,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
             if (first.isPresent() && !visitor.test(first.get())) return;
         }
         String after = names.from();
-        for (int limit = FIRST_PAGE; ; limit = Math.min(LARGEST_PAGE, limit * 8)) {
+        for (int limit = INITIAL_PAGE_SIZE; ; limit = Math.min(MAX_PAGE_SIZE, limit * 8)) {
             List<Entry> page = filer.list(directory.toString(), after, names.prefix(), limit);
             for (Entry entry : page) {
                 if (!visitor.test(entry)) return;
@@ -118,7 +118,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
         }
     }
 
-    private record Remote(Transaction transaction) implements Changes {
+    private record RemoteChanges(Transaction transaction) implements Changes {
         @Override
         public Optional<Entry> find(EntryPath path) throws IOException {
             return transaction.find(path.toString());
@@ -153,13 +153,13 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         return filer.conditionally().transact(
-                paths.stream().map(EntryPath::toString).toList(), transaction -> step.run(new Remote(transaction)));
+                paths.stream().map(EntryPath::toString).toList(), transaction -> step.run(new RemoteChanges(transaction)));
     }
 
     @Override
     public <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException {
         return filer.conditionally().transactObjects(
-                paths.stream().map(EntryPath::toString).toList(), transaction -> step.run(new Remote(transaction)));
+                paths.stream().map(EntryPath::toString).toList(), transaction -> step.run(new RemoteChanges(transaction)));
     }
 
     @Override
@@ -169,13 +169,13 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
         return filer.data().write(path.toString(), content, terms, preparation, step);
     }
 
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
         return write(path, content, terms, written -> written, written -> written);
     }
 
@@ -217,9 +217,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     public void follow(long afterNanos, Follower follower) throws IOException {
         try (ChangeStream changes = filer.follow(changes(buckets, afterNanos))) {
             for (var event = changes.next(); event.isPresent(); event = changes.next()) follower.next(event.get());
-        } catch (FilerException refused) {
-            boolean isForgotten = refused.isLogTruncated();
-            throw isForgotten ? new ForgottenChangesException(String.valueOf(refused.getMessage())) : refused;
+        } catch (FilerException rejected) {
+            boolean isExpired = rejected.isLogTruncated();
+            throw isExpired ? new ForgottenChangesException(String.valueOf(rejected.getMessage())) : rejected;
         }
     }
 

@@ -80,7 +80,7 @@ public record BucketPaths(EntryPath directory) {
         return path.isIn(directory) && !path.name().startsWith(".");
     }
 
-    static boolean isName(String text) {
+    static boolean isValidName(String text) {
         return ALLOWED.matcher(text).matches() && !RESERVED.matcher(text).matches();
     }
 
@@ -89,9 +89,9 @@ public record BucketPaths(EntryPath directory) {
      *
      * @throws NamespaceException if the path is a bucket whose name is invalid in S3
      */
-    void requireName(EntryPath made) throws NamespaceException {
-        if (!isBucket(made) || isName(made.name())) return;
-        throw new NamespaceException(Reason.INVALID, "\"" + made.name() + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
+    void requireValidName(EntryPath created) throws NamespaceException {
+        if (!isBucket(created) || isValidName(created.name())) return;
+        throw new NamespaceException(Reason.INVALID, "\"" + created.name() + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
     }
 
     /**

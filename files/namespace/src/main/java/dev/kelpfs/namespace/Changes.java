@@ -45,7 +45,7 @@ public final class Changes {
     /** Lists a directory and locks it until the transaction ends. Stops when the visitor returns false. */
     public void list(EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
         change.held.require(directory);
-        EntryPages.show(change.entries, directory, names, visitor);
+        EntryPages.list(change.entries, directory, names, visitor);
     }
 
     /**
@@ -88,7 +88,7 @@ public final class Changes {
     }
 
     /** Cleans up after a transaction that changed nothing. */
-    void giveUp() {
+    void abort() {
         if (!copies.isEmpty()) moved.discard(copies);
     }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record DefaultTtl(PathGuard guard, BucketPaths buckets) {
     /** Maximum expected delay between storing a regular upload's data and writing its entry. */
-    private static final long MOST_DELAY_SECONDS = 60;
+    private static final long MAX_DELAY_SECONDS = 60;
 
     /** Returns the TTL for data stored before the path's entry is written. */
     Ttl ofData(EntryPath path, Entries entries) throws IOException {
@@ -32,9 +32,9 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
     /** Returns the TTL for a whole-file write that does not specify one. */
     Ttl ofWholeFile(EntryPath path, Entries entries) throws IOException {
         Ttl ofNewFile = ofNewFile(path, entries);
-        boolean lasts = !ofNewFile.isNone()
+        boolean neverExpires = !ofNewFile.isNone()
                 && entries.find(path).filter(current -> current.getAttributes().getTtlSec() == 0).isPresent();
-        return lasts ? Ttl.NONE : ofNewFile;
+        return neverExpires ? Ttl.NONE : ofNewFile;
     }
 
     /**
@@ -44,8 +44,8 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
      */
     int ofEntry(EntryPath path, Entry sent, Optional<Entry> current, Entries entries) throws IOException {
         if (EntryMode.isDirectory(sent) || (sent.hasRemoteEntry() && sent.getChunksCount() == 0)) return 0;
-        int asked = sent.getAttributes().getTtlSec();
-        if (asked != 0) return asked;
+        int requested = sent.getAttributes().getTtlSec();
+        if (requested != 0) return requested;
         int before = current.map(entry -> entry.getAttributes().getTtlSec()).orElse(0);
         if (current.isPresent() && (before == 0 || EntryRules.sharesData(current.get(), sent))) return before;
         Ttl ofNewFile = ofNewFile(path, entries);
@@ -58,11 +58,11 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
      * expired delete marker would resurrect the object.
      */
     Ttl ofNewFile(EntryPath path, Entries entries) throws IOException {
-        Ttl ofRule = Ttl.parse(guard.rule(path).getTtl());
-        Optional<String> bucket = ofRule.isNone() ? Optional.empty() : buckets.of(path);
+        Ttl ruleTtl = Ttl.parse(guard.rule(path).getTtl());
+        Optional<String> bucket = ruleTtl.isNone() ? Optional.empty() : buckets.of(path);
         boolean hasVersions = bucket.isPresent()
                 && entries.find(buckets.directory().child(bucket.get())).filter(BucketPaths::hasVersions).isPresent();
-        return hasVersions ? Ttl.NONE : ofRule;
+        return hasVersions ? Ttl.NONE : ruleTtl;
     }
 
     /**
@@ -80,6 +80,6 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         long oldest = sent.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).filter(nanos -> nanos > 0).min()
                 .orElse(Long.MAX_VALUE) / EpochNanos.PER_SECOND;
         long age = beginSeconds - oldest;
-        return age > MOST_DELAY_SECONDS ? age : 0;
+        return age > MAX_DELAY_SECONDS ? age : 0;
     }
 }

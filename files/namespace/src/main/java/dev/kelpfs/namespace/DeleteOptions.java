@@ -10,7 +10,7 @@ import dev.kelpfs.namespace.changelog.Origin;
  */
 public record DeleteOptions(Precondition precondition, boolean recursive, boolean deletesData, Origin origin) {
     /** Deletes a file with its data, or an empty directory. */
-    public static final DeleteOptions DEFAULT = new DeleteOptions(Precondition.NONE, false, true, Origin.HERE);
+    public static final DeleteOptions DEFAULT = new DeleteOptions(Precondition.NONE, false, true, Origin.LOCAL);
 
     public DeleteOptions onlyIf(Precondition holds) {
         return new DeleteOptions(precondition.and(holds), recursive, deletesData, origin);

@@ -45,7 +45,7 @@ final class Deletes {
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path)) throw new NamespaceException(Reason.NOT_EMPTY, path);
             // Fail now rather than after part of the tree is gone.
-            store.requireLists(path);
+            store.requireListableTree(path);
             guard.requireRemovableBelow(path, change);
             clear(change, path, options.deletesData() && !dropsCollection, options.origin().ofSideEffect());
         }
@@ -70,14 +70,14 @@ final class Deletes {
      * @throws NamespaceException if it may hold data of other filers' files
      */
     void requireOnlyOwner(String collection) throws NamespaceException, IOException {
-        if (data.files(collection) == 0 || data.isOnlyOfThisFiler()) return;
+        if (data.files(collection) == 0 || data.isSoleNamespace()) return;
         throw new NamespaceException(Reason.INVALID, "collection " + collection + " may contain data from filers with a different namespace, including stopped ones (see" + " cluster.ps); nothing was deleted. Use s3.bucket.delete in weed shell to delete only the bucket" + " and its own data");
     }
 
     /** Returns whether the bucket is the only user of its collection. */
     private boolean isOnlyOwner(EntryPath path, Entry bucket) {
-        return !BucketPaths.sharesCollection(bucket) && !guard.hasCollection(path.name()) && !data.isUsual(path.name())
-                && data.isOnlyOfThisFiler();
+        return !BucketPaths.sharesCollection(bucket) && !guard.hasCollection(path.name()) && !data.isDefaultCollection(path.name())
+                && data.isSoleNamespace();
     }
 
     /** Deletes the contents of a path that has no entry. Files can be stored without an entry for their directory. */
@@ -139,6 +139,6 @@ final class Deletes {
         }
         // Another filer may have a newer object at this path, which must not be deleted.
         change.steps().keepVersion(path);
-        change.steps().delete(path, entry, true, Origin.HERE);
+        change.steps().delete(path, entry, true, Origin.LOCAL);
     }
 }

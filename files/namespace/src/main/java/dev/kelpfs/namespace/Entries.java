@@ -63,13 +63,13 @@ final class Entries {
      * @param limit the maximum number of entries
      * @param maxBytes the page ends with the entry that exceeds this size
      */
-    List<Entry> page(EntryPath directory, NameRange names, int most, int mostBytes) throws IOException {
+    List<Entry> page(EntryPath directory, NameRange names, int limit, int maxBytes) throws IOException {
         List<Entry> page = new ArrayList<>();
         int[] bytes = new int[1];
-        reader.get().list(directory, names.expecting(most), entry -> {
+        reader.get().list(directory, names.expecting(limit), entry -> {
             page.add(entry);
             bytes[0] += entry.getSerializedSize();
-            return page.size() < most && bytes[0] < mostBytes;
+            return page.size() < limit && bytes[0] < maxBytes;
         });
         for (int i = 0; i < page.size(); i++) {
             if (!page.get(i).getHardLinkId().isEmpty()) page.set(i, shared(page.get(i)));
@@ -101,8 +101,8 @@ final class Entries {
         if (state.isEmpty()) return Optional.empty();
         try {
             return Optional.of(Entry.parseFrom(state.get()).toBuilder().setName(entry.getName()).build());
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", corrupt);
         }
     }
 }

@@ -23,18 +23,18 @@ final class EntryPages {
      *
      * @return the expired entries that were skipped, up to a limit
      */
-    static List<EntryPath> show(Entries entries, EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
-        List<EntryPath> over = new ArrayList<>();
+    static List<EntryPath> list(Entries entries, EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
+        List<EntryPath> expired = new ArrayList<>();
         NameRange rest = names;
         int first = names.expected() == 0 ? FIRST_PAGE_ENTRIES : Math.min(names.expected(), MAX_PAGE_ENTRIES);
-        for (int most = first; ; most = Math.min(2 * most, MAX_PAGE_ENTRIES)) {
-            List<Entry> page = entries.page(directory, rest, most, PAGE_BYTES);
-            if (page.isEmpty()) return over;
+        for (int limit = first; ; limit = Math.min(2 * limit, MAX_PAGE_ENTRIES)) {
+            List<Entry> page = entries.page(directory, rest, limit, PAGE_BYTES);
+            if (page.isEmpty()) return expired;
             for (Entry entry : page) {
                 if (!entries.isExpired(entry)) {
-                    if (!visitor.visit(entry)) return over;
-                } else if (over.size() < MAX_PAGE_ENTRIES) {
-                    over.add(directory.child(entry.getName()));
+                    if (!visitor.visit(entry)) return expired;
+                } else if (expired.size() < MAX_PAGE_ENTRIES) {
+                    expired.add(directory.child(entry.getName()));
                 }
             }
             rest = names.continuedAfter(page.getLast().getName());

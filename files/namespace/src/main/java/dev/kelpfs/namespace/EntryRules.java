@@ -52,7 +52,7 @@ final class EntryRules {
             throw new NamespaceException(directory ? Reason.IS_FILE : Reason.IS_DIRECTORY, path);
         }
         requireChunkIds(path, sent, current);
-        Entry.Builder entry = ChunkIds.inNumbers(sent).toBuilder().setName(path.name()).setIsDirectory(directory);
+        Entry.Builder entry = ChunkIds.toNumeric(sent).toBuilder().setName(path.name()).setIsDirectory(directory);
         FuseAttributes.Builder attributes = entry.getAttributesBuilder().setTtlSec(ttlSeconds);
         if (current.isPresent()) {
             FuseAttributes known = current.get().getAttributes();
@@ -102,13 +102,13 @@ final class EntryRules {
         if (EntryContent.isRemoteOnly(file)) {
             throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
         }
-        Entry.Builder longer = ContentAttributes.remove(file.toBuilder());
+        Entry.Builder extended = ContentAttributes.remove(file.toBuilder());
         long end = size(file);
         for (FileChunk chunk : chunks) {
-            longer.addChunks(chunk.toBuilder().setOffset(end));
+            extended.addChunks(chunk.toBuilder().setOffset(end));
             end += chunk.getSize();
         }
-        return longer.setAttributes(file.getAttributes().toBuilder()
+        return extended.setAttributes(file.getAttributes().toBuilder()
                 .setFileSize(end).setMtime(nowSeconds).setMtimeNs(0).setCtime(nowSeconds).setCtimeNs(0).clearMd5()).build();
     }
 
@@ -122,12 +122,12 @@ final class EntryRules {
 
     /** Builds a parent directory for a new entry, with the same owner and permissions plus execute permission. */
     static Entry parentOf(Entry child, EntryPath path, long nowSeconds) {
-        FuseAttributes like = child.getAttributes();
+        FuseAttributes childAttributes = child.getAttributes();
         return Entry.newBuilder().setName(path.name()).setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(EntryMode.DIRECTORY | EntryMode.SEARCHABLE | (like.getFileMode() & PERMISSIONS))
-                        .setUid(like.getUid()).setGid(like.getGid())
-                        .setUserName(like.getUserName()).addAllGroupName(like.getGroupNameList())
+                        .setFileMode(EntryMode.DIRECTORY | EntryMode.SEARCHABLE | (childAttributes.getFileMode() & PERMISSIONS))
+                        .setUid(childAttributes.getUid()).setGid(childAttributes.getGid())
+                        .setUserName(childAttributes.getUserName()).addAllGroupName(childAttributes.getGroupNameList())
                         .setMtime(nowSeconds).setCrtime(nowSeconds).setCtime(nowSeconds).setAtime(nowSeconds)
                         .setInode(inode(path, ByteString.EMPTY, nowSeconds)))
                 .build();

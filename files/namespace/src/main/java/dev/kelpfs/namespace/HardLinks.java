@@ -62,12 +62,12 @@ final class HardLinks {
     static boolean removed(StoreTransaction transaction, Entry entry, long nowSeconds, boolean isFollowed) {
         ByteString id = entry.getHardLinkId();
         if (id.isEmpty()) return true;
-        int left = Math.max(entry.getHardLinkCounter() - 1, isFollowed ? 1 : 0);
-        if (left <= 0) {
+        int remaining = Math.max(entry.getHardLinkCounter() - 1, isFollowed ? 1 : 0);
+        if (remaining <= 0) {
             transaction.putValue(id, ByteString.EMPTY);
             return true;
         }
-        Entry shared = entry.toBuilder().setHardLinkCounter(left)
+        Entry shared = entry.toBuilder().setHardLinkCounter(remaining)
                 .setAttributes(entry.getAttributes().toBuilder().setCtime(nowSeconds).setCtimeNs(0))
                 .build();
         transaction.putValue(id, ByteString.copyFrom(EntryCodec.encode(shared)));

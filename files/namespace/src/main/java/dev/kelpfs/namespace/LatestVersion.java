@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
-record LatestVersion(Namespace names) {
+record LatestVersion(Namespace namespace) {
     private static final String FILE = "Seaweed-X-Amz-Latest-Version-File-Name";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     private static final String DELETE_MARKER = "Seaweed-X-Amz-Delete-Marker";
@@ -26,10 +26,10 @@ record LatestVersion(Namespace names) {
     Optional<Entry> of(EntryPath object, Optional<Entry> plain) throws IOException {
         Optional<EntryPath> directory = plain.filter(EntryMode::isDirectory).isPresent() ? Optional.empty()
                 : BucketPaths.versionsOf(object);
-        Optional<Entry> versions = directory.isEmpty() ? Optional.empty() : names.find(directory.get());
+        Optional<Entry> versions = directory.isEmpty() ? Optional.empty() : namespace.find(directory.get());
         if (versions.isEmpty() || text(versions.get(), NULL_IS_LATEST).equals("true")) return plain;
         String name = text(versions.get(), FILE);
-        Optional<Entry> latest = name.isEmpty() ? Optional.empty() : names.find(directory.get().child(name));
+        Optional<Entry> latest = name.isEmpty() ? Optional.empty() : namespace.find(directory.get().child(name));
         return latest.isEmpty() ? plain : latest.filter(version -> !text(version, DELETE_MARKER).equals("true"));
     }
 

@@ -17,8 +17,8 @@ final class LockedTransaction {
     final PathLocks.Held held;
     final Entries entries;
     private final ChangeLog log;
-    private final int mostSteps;
-    private final boolean isOfGateway;
+    private final int maxSteps;
+    private final boolean isFromGateway;
     private StoreTransaction transaction;
 
     /**
@@ -26,8 +26,8 @@ final class LockedTransaction {
      *
      * @param maxSteps the number of steps above which large changes are committed in batches
      */
-    LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int mostSteps) {
-        this(held, log, clock, mostSteps, false);
+    LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int maxSteps) {
+        this(held, log, clock, maxSteps, false);
     }
 
     /**
@@ -35,17 +35,17 @@ final class LockedTransaction {
      *
      * @param isFromGateway whether it comes from an S3 gateway, which authorizes bypassing GOVERNANCE mode locks itself
      */
-    LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int mostSteps, boolean isOfGateway) {
-        this.isOfGateway = isOfGateway;
+    LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int maxSteps, boolean isFromGateway) {
+        this.isFromGateway = isFromGateway;
         this.held = held;
         this.log = log;
-        this.mostSteps = mostSteps;
+        this.maxSteps = maxSteps;
         this.transaction = log.begin();
         this.entries = new Entries(() -> transaction.entries(), clock);
     }
 
-    boolean isOfGateway() {
-        return isOfGateway;
+    boolean isFromGateway() {
+        return isFromGateway;
     }
 
     StoreTransaction steps() {
@@ -63,7 +63,7 @@ final class LockedTransaction {
 
     /** Commits the pending steps if there are very many. Only for changes that need not be atomic. */
     void commitIfLarge() throws IOException {
-        if (transaction.size() >= mostSteps) commit();
+        if (transaction.size() >= maxSteps) commit();
     }
 
     /**

@@ -25,16 +25,16 @@ import org.slf4j.LoggerFactory;
  */
 final class MovedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MovedFiles.class);
-    private static final int ATTEMPTS = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final Supplier<PathRules> rules;
     private final DefaultTtl ttl;
     private final Entries entries;
     private final StoredData data;
 
-    MovedFiles(Namespace names, Supplier<PathRules> rules, DefaultTtl ttl, Entries entries, StoredData data) {
-        this.names = names;
+    MovedFiles(Namespace namespace, Supplier<PathRules> rules, DefaultTtl ttl, Entries entries, StoredData data) {
+        this.namespace = namespace;
         this.rules = rules;
         this.ttl = ttl;
         this.entries = entries;
@@ -62,7 +62,7 @@ final class MovedFiles {
             if (!isNewlyProtected || (isMoved && file.getWormEnforcedAtTsNs() != 0)) return;
             // This would protect it immediately through its other names, and the move will be rejected anyway.
             if (!isMoved && file.getHardLinkCounter() > 1) return;
-            names.edit(path, current -> PathRules.protectedSince(
+            namespace.edit(path, current -> PathRules.protectedSince(
                             current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)), entries.nowSeconds()),
                     WriteOptions.DEFAULT.withSameContent());
         });
@@ -77,7 +77,7 @@ final class MovedFiles {
      * @return the entry, with copied data if it must live longer; the copies are garbage if the transaction fails
      */
     Entry adopted(EntryPath from, EntryPath to, Entry sent) throws IOException {
-        Optional<Ttl> next = ofMoved(from, sent, to);
+        Optional<Ttl> next = ttlAfterMove(from, sent, to);
         if (next.isEmpty()) return sent;
         List<FileChunk> chunks = livesLonger(sent, next.get()) ? data.copy(to, sent.getChunksList(), next.get()) : sent.getChunksList();
         return with(sent, chunks, next.get(), entries.nowSeconds());
@@ -90,9 +90,9 @@ final class MovedFiles {
      */
     void settle(EntryPath path, Entry adopted) {
         try {
-            Ttl ofPath = ttl.ofNewFile(path, entries);
-            Optional<Entry> file = names.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
-            if (!ofPath.isNone() && file.isPresent()) isChanged(path, path, file.get(), ofPath);
+            Ttl pathTtl = ttl.ofNewFile(path, entries);
+            Optional<Entry> file = namespace.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
+            if (!pathTtl.isNone() && file.isPresent()) tryChangeTtl(path, path, file.get(), pathTtl);
         } catch (NamespaceException | IOException failed) {
             LOG.warn("{} was moved, but its data remains in volumes that will not expire with it: {}", path, failed.getMessage());
         }
@@ -102,19 +102,19 @@ final class MovedFiles {
      * Returns the TTL in seconds that was explicitly requested for a file, or 0 if it has none or inherited it from the
      * path rules.
      */
-    int ownSeconds(EntryPath path, Entry file) throws IOException {
+    int explicitTtlSeconds(EntryPath path, Entry file) throws IOException {
         return ttl.ofNewFile(path, entries).isNone() ? Math.max(0, file.getAttributes().getTtlSec()) : 0;
     }
 
     /** Returns the TTL that a file gets when moved, or empty if it keeps its current one. */
-    private Optional<Ttl> ofMoved(EntryPath from, Entry file, EntryPath to) throws IOException {
+    private Optional<Ttl> ttlAfterMove(EntryPath from, Entry file, EntryPath to) throws IOException {
         int now = file.getAttributes().getTtlSec();
-        Ttl ofOldPath = ttl.ofNewFile(from, entries);
-        Ttl ofNewPath = ttl.ofNewFile(to, entries);
-        boolean isAskedFor = now > 0 && ofOldPath.isNone();
-        boolean isSame = ofNewPath.isNone() ? now <= 0 : ofNewPath.duration().toSeconds() == now;
-        boolean endsForOthers = file.getHardLinkCounter() > 1 && !livesLonger(file, ofNewPath);
-        return isAskedFor || isSame || endsForOthers || ofOldPath.equals(ofNewPath) ? Optional.empty() : Optional.of(ofNewPath);
+        Ttl oldPathTtl = ttl.ofNewFile(from, entries);
+        Ttl newPathTtl = ttl.ofNewFile(to, entries);
+        boolean isExplicit = now > 0 && oldPathTtl.isNone();
+        boolean isSame = newPathTtl.isNone() ? now <= 0 : newPathTtl.duration().toSeconds() == now;
+        boolean endsForOthers = file.getHardLinkCounter() > 1 && !livesLonger(file, newPathTtl);
+        return isExplicit || isSame || endsForOthers || oldPathTtl.equals(newPathTtl) ? Optional.empty() : Optional.of(newPathTtl);
     }
 
     private static boolean livesLonger(Entry file, Ttl next) {
@@ -131,7 +131,7 @@ final class MovedFiles {
     void lengthen(EntryPath from, EntryPath to) throws NamespaceException, IOException {
         protect(from, to, false);
         visit(from, (path, file) -> {
-            Optional<Ttl> next = ofMoved(path, file, path.moved(from, to)).filter(time -> livesLonger(file, time));
+            Optional<Ttl> next = ttlAfterMove(path, file, path.moved(from, to)).filter(time -> livesLonger(file, time));
             if (next.isPresent()) change(path, path.moved(from, to), next.get());
         });
     }
@@ -141,7 +141,7 @@ final class MovedFiles {
         try {
             protect(from, to, true);
             visit(to, (path, file) -> {
-                Optional<Ttl> next = ofMoved(path.moved(to, from), file, path).filter(time -> !livesLonger(file, time));
+                Optional<Ttl> next = ttlAfterMove(path.moved(to, from), file, path).filter(time -> !livesLonger(file, time));
                 if (next.isPresent()) change(path, path, next.get());
             });
         } catch (NamespaceException | IOException failed) {
@@ -152,18 +152,18 @@ final class MovedFiles {
 
     /** An action applied to each file. */
     @FunctionalInterface
-    private interface Work {
+    private interface FileAction {
         void run(EntryPath path, Entry file) throws NamespaceException, IOException;
     }
 
-    private void visit(EntryPath top, Work work) throws NamespaceException, IOException {
-        Optional<Entry> found = names.find(top);
+    private void visit(EntryPath top, FileAction work) throws NamespaceException, IOException {
+        Optional<Entry> found = namespace.find(top);
         if (found.isEmpty()) return;
         if (!EntryMode.isDirectory(found.get())) {
             work.run(top, found.get());
             return;
         }
-        names.walk(top, new TreeVisitor() {
+        namespace.walk(top, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws NamespaceException, IOException {
                 if (!EntryMode.isDirectory(entry)) work.run(path, entry);
@@ -181,31 +181,31 @@ final class MovedFiles {
      * @param place the path whose rules determine where the data is stored
      */
     private void change(EntryPath path, EntryPath place, Ttl next) throws NamespaceException, IOException {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Optional<Entry> file = names.find(path);
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<Entry> file = namespace.find(path);
             if (file.isEmpty() || file.get().hasRemoteEntry()) return;
-            if (isChanged(path, place, file.get(), next)) return;
+            if (tryChangeTtl(path, place, file.get(), next)) return;
         }
         throw new NamespaceException(Reason.BUSY, path + " kept changing while its data was being copied; try again later");
     }
 
-    private boolean isChanged(EntryPath path, EntryPath place, Entry file, Ttl next) throws NamespaceException, IOException {
+    private boolean tryChangeTtl(EntryPath path, EntryPath place, Entry file, Ttl next) throws NamespaceException, IOException {
         long now = entries.nowSeconds();
         List<FileChunk> copies = data.copy(place, file.getChunksList(), next);
         boolean[] isSame = new boolean[1];
         boolean isKnown = false;
         try {
-            names.edit(path, current -> {
+            namespace.edit(path, current -> {
                 isSame[0] = current.filter(file::equals).isPresent();
                 if (isSame[0]) return with(file, copies, next, now);
                 return current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
             }, WriteOptions.DEFAULT.withSameContent());
             isKnown = true;
             return isSame[0];
-        } catch (NamespaceException refused) {
+        } catch (NamespaceException rejected) {
             isKnown = true;
             isSame[0] = false;
-            throw refused;
+            throw rejected;
         } finally {
             // After any other failure, the entry may reference the copies.
             if (isKnown && !isSame[0]) data.discard(copies);

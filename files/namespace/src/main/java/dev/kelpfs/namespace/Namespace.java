@@ -53,7 +53,7 @@ public final class Namespace implements AutoCloseable {
     private final Deletes deletes;
     private final Renames renames;
     private final MovedFiles moved;
-    private final RenameEventPublisher announcer;
+    private final RenameEventPublisher renamePublisher;
     private final ReplicatedStates replicated;
     private final Entry root;
 
@@ -70,7 +70,7 @@ public final class Namespace implements AutoCloseable {
         this.writes = new Writes(buckets, guard, ttl, data);
         this.deletes = new Deletes(store, locks, buckets, guard, data);
         this.renames = new Renames(buckets, guard, writes, deletes);
-        this.announcer = new RenameEventPublisher(store, entries, log, locks, threads);
+        this.renamePublisher = new RenameEventPublisher(store, entries, log, locks, threads);
         this.moved = new MovedFiles(this, rules, ttl, entries, data);
         this.replicated = new ReplicatedStates(log, writes);
         long now = entries.nowSeconds();
@@ -117,7 +117,7 @@ public final class Namespace implements AutoCloseable {
             ExecutorService threads) throws IOException {
         Namespace namespace = new Namespace(store, log, clock, buckets, rules, data, threads);
         try {
-            namespace.announcer.resume();
+            namespace.renamePublisher.resume();
             return namespace;
         } catch (NamespaceException locked) {
             throw new IllegalStateException("no locks should be held yet", locked);
@@ -168,9 +168,9 @@ public final class Namespace implements AutoCloseable {
      */
     public void requireBucketName(EntryPath path) throws NamespaceException, IOException {
         Optional<String> name = buckets.of(path);
-        if (name.isEmpty() || BucketPaths.isName(name.get())) return;
+        if (name.isEmpty() || BucketPaths.isValidName(name.get())) return;
         EntryPath bucket = buckets.directory().child(name.get());
-        if (find(bucket).filter(EntryMode::isDirectory).isEmpty()) buckets.requireName(bucket);
+        if (find(bucket).filter(EntryMode::isDirectory).isEmpty()) buckets.requireValidName(bucket);
     }
 
     /**
@@ -201,7 +201,7 @@ public final class Namespace implements AutoCloseable {
      * entries. Concurrently created or deleted entries may be missed; all others are visited exactly once.
      */
     public void list(EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
-        expire(EntryPages.show(entries, directory, names, visitor));
+        expire(EntryPages.list(entries, directory, names, visitor));
     }
 
     /**
@@ -260,7 +260,7 @@ public final class Namespace implements AutoCloseable {
     }
 
     /** Returns the TTL for both the data and the entry of a whole-file write that does not specify one. */
-    public Ttl usualTtl(EntryPath path) throws IOException {
+    public Ttl defaultTtl(EntryPath path) throws IOException {
         return ttl.ofWholeFile(path, entries);
     }
 
@@ -310,8 +310,8 @@ public final class Namespace implements AutoCloseable {
      */
     public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
-        boolean isRefused = !options.replaces() && find(to).isPresent();
-        if (isRefused || !moved.mayChange(from, to)) return move(from, to, options);
+        boolean isRejected = !options.replaces() && find(to).isPresent();
+        if (isRejected || !moved.mayChange(from, to)) return move(from, to, options);
         moved.lengthen(from, to);
         Optional<SubscribeMetadataResponse> event = move(from, to, options);
         if (event.isPresent()) moved.shorten(from, to);
@@ -319,8 +319,8 @@ public final class Namespace implements AutoCloseable {
     }
 
     /** Returns the TTL in seconds that a copy of a file inherits, or 0 if the file's TTL came from its path rules. */
-    public int ownTtlSeconds(EntryPath path, Entry file) throws IOException {
-        return moved.ownSeconds(path, file);
+    public int explicitTtlSeconds(EntryPath path, Entry file) throws IOException {
+        return moved.explicitTtlSeconds(path, file);
     }
 
     private Optional<SubscribeMetadataResponse> move(EntryPath from, EntryPath to, RenameOptions options)
@@ -330,10 +330,10 @@ public final class Namespace implements AutoCloseable {
             Optional<DirectoryMove> contents = renames.rename(change, from, to, options);
             try {
                 Optional<SubscribeMetadataResponse> event = change.commit();
-                if (contents.isPresent()) announcer.start(event.orElseThrow().getTsNs(), contents.get(), held.handOver());
+                if (contents.isPresent()) renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), held.handOver());
                 return event;
             } catch (IOException unknown) {
-                if (contents.isPresent()) announcer.startIfMade(contents.get(), held);
+                if (contents.isPresent()) renamePublisher.startIfCommitted(contents.get(), held);
                 throw unknown;
             }
         });
@@ -350,36 +350,36 @@ public final class Namespace implements AutoCloseable {
      *
      * @param paths the paths to lock, to the extent known in advance
      */
-    public <T> T change(Collection<EntryPath> paths, Transactional<T> together) throws NamespaceException, IOException {
-        return change(paths, false, together);
+    public <T> T change(Collection<EntryPath> paths, Transactional<T> body) throws NamespaceException, IOException {
+        return change(paths, false, body);
     }
 
     /**
      * Like {@link #change}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
      */
-    public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> together) throws NamespaceException, IOException {
-        return change(paths, true, together);
+    public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> body) throws NamespaceException, IOException {
+        return change(paths, true, body);
     }
 
-    private <T> T change(Collection<EntryPath> paths, boolean isOfGateway, Transactional<T> together)
+    private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, Transactional<T> body)
             throws NamespaceException, IOException {
         Changes[] last = new Changes[1];
-        T made = locks.run(paths.stream().map(PathLocks::key).toList(), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE, isOfGateway);
+        T outcome = locks.run(paths.stream().map(PathLocks::key).toList(), held -> {
+            LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE, isFromGateway);
             Changes changes = new Changes(change, writes, deletes, moved);
             last[0] = changes;
             boolean isDecided = false;
             try {
-                T result = together.run(changes);
+                T result = body.run(changes);
                 isDecided = true;
                 change.commit();
                 return result;
             } finally {
-                if (!isDecided) changes.giveUp();
+                if (!isDecided) changes.abort();
             }
         });
         last[0].settle();
-        return made;
+        return outcome;
     }
 
     /** Applies a path's state from another filer if it is newer than the local one. */
@@ -400,9 +400,9 @@ public final class Namespace implements AutoCloseable {
     public void restore(EntryPath directory, EntryVersion deletion) throws NamespaceException, IOException {
         locks.run(List.of(PathLocks.key(directory)), held -> {
             LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE);
-            change.steps().winOver(deletion);
+            change.steps().supersede(deletion);
             Optional<Entry> current = change.entries.find(directory);
-            current.ifPresent(entry -> change.steps().replace(directory, entry, entry, Origin.HERE));
+            current.ifPresent(entry -> change.steps().replace(directory, entry, entry, Origin.LOCAL));
             return change.commit();
         });
     }
@@ -431,6 +431,6 @@ public final class Namespace implements AutoCloseable {
     /** Stops background work, which resumes after the next {@link #open}. Must be the last call. */
     @Override
     public void close() {
-        announcer.close();
+        renamePublisher.close();
     }
 }

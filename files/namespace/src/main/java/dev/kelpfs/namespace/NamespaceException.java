@@ -1,13 +1,13 @@
 package dev.kelpfs.namespace;
 
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.core.Rejection;
 import dev.kelpfs.entry.EntryPath;
 
 /**
  * Thrown when a request is rejected; nothing was changed. SeaweedFS clients parse these messages, so their wording is
  * part of the protocol. Source: docs/protocol/filer.md, gRPC errors.
  */
-public final class NamespaceException extends Exception implements Refusal {
+public final class NamespaceException extends Exception implements Rejection {
     private static final long serialVersionUID = 1;
 
     /** Why a request was rejected. */

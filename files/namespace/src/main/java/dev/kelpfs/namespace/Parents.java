@@ -3,9 +3,9 @@ package dev.kelpfs.namespace;
 /** How missing parent directories are handled when an entry is written. */
 public enum Parents {
     /** Created if missing. If a parent is a file, it becomes a directory and keeps its data. */
-    MADE,
+    CREATED,
     /** Created if missing. If a parent is a file, the change is rejected. */
-    MADE_UNLESS_FILE,
+    CREATED_UNLESS_FILE,
     /** The parent directory must exist. */
     REQUIRED,
     /** Created as {@linkplain dev.kelpfs.entry.ImpliedDirectory implied directories} if missing. */

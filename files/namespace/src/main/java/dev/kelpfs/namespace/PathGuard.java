@@ -87,14 +87,14 @@ final class PathGuard {
             if (isLocked && hasOtherData(current.get(), next)) throw NamespaceException.locked(path);
         }
         requireOneName(path, rule, current, next);
-        int longest = rule.getMaxFileNameLength();
-        if (longest > 0 && next.getNameBytes().size() > longest) {
-            throw new NamespaceException(Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + longest + " bytes");
+        int maxNameBytes = rule.getMaxFileNameLength();
+        if (maxNameBytes > 0 && next.getNameBytes().size() > maxNameBytes) {
+            throw new NamespaceException(Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + maxNameBytes + " bytes");
         }
         // A client replacing a file may truncate it first, and would otherwise be rejected only after that.
         boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasOtherData(current.get(), next);
         if (rule.getReadOnly() && (isChanged || addsData(current, next))) {
-            throw new NamespaceException(Reason.READ_ONLY, rules.get().whatIsReadOnly(rule));
+            throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
         }
     }
 
@@ -119,15 +119,15 @@ final class PathGuard {
      * @throws NamespaceException if the directory contains files that are not allowed at their destination
      */
     void requireMovableBelow(EntryPath from, EntryPath to, Entries entries) throws NamespaceException, IOException {
-        if (!rules.get().mayRefuseBelow(to)) return;
+        if (!rules.get().mayRejectBelow(to)) return;
         TreeWalk.below(from, entries, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws NamespaceException {
                 EntryPath next = path.moved(from, to);
                 PathConf rule = rule(next);
-                if (rule.getReadOnly()) throw new NamespaceException(Reason.READ_ONLY, rules.get().whatIsReadOnly(rule));
+                if (rule.getReadOnly()) throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
                 requireOneName(next, rule, Optional.empty(), entry);
-                return !EntryMode.isDirectory(entry) || rules.get().mayRefuseBelow(next);
+                return !EntryMode.isDirectory(entry) || rules.get().mayRejectBelow(next);
             }
 
             @Override
@@ -154,7 +154,7 @@ final class PathGuard {
     void requireRemovable(EntryPath path, Entry entry, LockedTransaction change) throws NamespaceException {
         long now = change.entries.nowSeconds();
         requireChangeable(path, entry, now);
-        if (!buckets.isInUpload(path) && ObjectLockRules.protects(entry, now, change.isOfGateway())) throw NamespaceException.locked(path);
+        if (!buckets.isInUpload(path) && ObjectLockRules.protects(entry, now, change.isFromGateway())) throw NamespaceException.locked(path);
     }
 
     /**

@@ -29,17 +29,17 @@ import java.util.concurrent.locks.StampedLock;
  * <p>A step acquires its locks in key order, which prevents deadlocks. A lock may be released by a different thread.
  */
 final class PathLocks {
-    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
-    private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CONTENTION_WAIT = Duration.ofSeconds(2);
 
-    private final Duration patience;
+    private final Duration contentionWait;
 
     private final ConcurrentMap<String, Node> nodes = new ConcurrentHashMap<>();
     /** For each key, a latch that opens when the first step that needed this additional lock finishes. */
-    private final ConcurrentMap<String, CountDownLatch> firsts = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, CountDownLatch> firstClaims = new ConcurrentHashMap<>();
 
     PathLocks() {
-        this(SHORT_WAIT);
+        this(CONTENTION_WAIT);
     }
 
     /**
@@ -48,8 +48,8 @@ final class PathLocks {
      * @param contentionWait how long a step waits for another step that needs the same additional lock, before
      *     requesting that lock itself
      */
-    PathLocks(Duration patience) {
-        this.patience = patience;
+    PathLocks(Duration contentionWait) {
+        this.contentionWait = contentionWait;
     }
 
     /**
@@ -79,10 +79,10 @@ final class PathLocks {
         int users;
     }
 
-    private record Taken(String key, Node node, long stamp) {}
+    private record Acquired(String key, Node node, long stamp) {}
 
     /** The first step that needed the additional lock for a key. */
-    private record First(String key, CountDownLatch end) {}
+    private record Claim(String key, CountDownLatch end) {}
 
     static String key(EntryPath path) {
         return path.toString();
@@ -107,7 +107,7 @@ final class PathLocks {
      */
     <T> T run(Collection<String> keys, Step<T> step) throws NamespaceException, IOException {
         Set<String> wanted = new TreeSet<>(keys);
-        First own = null;
+        Claim own = null;
         boolean isRestart = false;
         try {
             while (true) {
@@ -117,15 +117,15 @@ final class PathLocks {
                     // Only on the first restart, so that two steps never wait for each other.
                     CountDownLatch other = null;
                     if (!isRestart) {
-                        own = new First(missing.key, new CountDownLatch(1));
-                        other = firsts.putIfAbsent(missing.key, own.end);
+                        own = new Claim(missing.key, new CountDownLatch(1));
+                        other = firstClaims.putIfAbsent(missing.key, own.end);
                     }
                     if (other == null || !await(other, missing.key)) wanted.add(missing.key);
                     isRestart = true;
                 }
             }
         } finally {
-            if (own != null && firsts.remove(own.key, own.end)) own.end.countDown();
+            if (own != null && firstClaims.remove(own.key, own.end)) own.end.countDown();
         }
     }
 
@@ -136,7 +136,7 @@ final class PathLocks {
      */
     private boolean await(CountDownLatch end, String key) throws IOException {
         try {
-            return end.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return end.await(contentionWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + key);
@@ -145,8 +145,8 @@ final class PathLocks {
 
     private Held acquire(Set<String> keys) throws NamespaceException, IOException {
         try {
-            return acquire(keys, MAX_WAIT).orElseThrow(() -> new NamespaceException(
-                    Reason.BUSY, keys + " locked by another change for " + MAX_WAIT.toSeconds() + " s; try again"));
+            return acquire(keys, LOCK_TIMEOUT).orElseThrow(() -> new NamespaceException(
+                    Reason.BUSY, keys + " locked by another change for " + LOCK_TIMEOUT.toSeconds() + " s; try again"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + keys);
@@ -169,7 +169,7 @@ final class PathLocks {
             }
             wanted.put(key, true);
         }
-        List<Taken> taken = new ArrayList<>(wanted.size());
+        List<Acquired> taken = new ArrayList<>(wanted.size());
         Held held = new Held(keys, taken);
         boolean complete = false;
         try {
@@ -183,32 +183,32 @@ final class PathLocks {
         }
     }
 
-    private boolean take(String key, boolean alone, Duration limit, List<Taken> taken) throws InterruptedException {
-        Node node = nodes.compute(key, (same, known) -> {
+    private boolean take(String key, boolean exclusive, Duration limit, List<Acquired> taken) throws InterruptedException {
+        Node node = nodes.compute(key, (unused, known) -> {
             Node used = known == null ? new Node() : known;
             used.users++;
             return used;
         });
         long stamp = 0;
         try {
-            stamp = alone ? node.lock.tryWriteLock(limit.toNanos(), TimeUnit.NANOSECONDS)
+            stamp = exclusive ? node.lock.tryWriteLock(limit.toNanos(), TimeUnit.NANOSECONDS)
                     : node.lock.tryReadLock(limit.toNanos(), TimeUnit.NANOSECONDS);
         } finally {
             if (stamp == 0) leave(key);
         }
-        return stamp != 0 && taken.add(new Taken(key, node, stamp));
+        return stamp != 0 && taken.add(new Acquired(key, node, stamp));
     }
 
     private void leave(String key) {
-        nodes.computeIfPresent(key, (same, node) -> --node.users == 0 ? null : node);
+        nodes.computeIfPresent(key, (unused, node) -> --node.users == 0 ? null : node);
     }
 
     /** A set of held locks. Not thread-safe. */
     final class Held implements AutoCloseable {
         private final List<String> keys;
-        private List<Taken> taken;
+        private List<Acquired> taken;
 
-        private Held(Iterable<String> keys, List<Taken> taken) {
+        private Held(Iterable<String> keys, List<Acquired> taken) {
             this.keys = new ArrayList<>();
             keys.forEach(this.keys::add);
             this.taken = taken;
@@ -246,9 +246,9 @@ final class PathLocks {
         /** Releases the locks. Idempotent. */
         @Override
         public void close() {
-            List<Taken> all = taken;
+            List<Acquired> all = taken;
             taken = List.of();
-            for (Taken each : all.reversed()) {
+            for (Acquired each : all.reversed()) {
                 each.node.lock.unlock(each.stamp);
                 leave(each.key);
             }

@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
  */
 final class RenameEventPublisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RenameEventPublisher.class);
-    private static final int EVENTS_IN_TRANSACTION = 1000;
+    private static final int EVENTS_PER_TRANSACTION = 1000;
     private static final int MAX_CONCURRENT = 8;
     private static final long RETRY_SECONDS = 5;
-    private static final long CLOSE_SECONDS = 10;
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     private final EntryStore store;
     private final Entries entries;
@@ -73,7 +73,7 @@ final class RenameEventPublisher implements AutoCloseable {
     void start(long number, DirectoryMove move, PathLocks.Held held) {
         threads.execute(() -> {
             try (held) {
-                announce(number, move);
+                publish(number, move);
             } catch (InterruptedException closing) {
                 Thread.currentThread().interrupt();
             }
@@ -81,26 +81,26 @@ final class RenameEventPublisher implements AutoCloseable {
     }
 
     /** Like {@link #start}, but after a failed commit, which the store may have applied or may still apply. */
-    void startIfMade(DirectoryMove move, PathLocks.Held held) {
+    void startIfCommitted(DirectoryMove move, PathLocks.Held held) {
         if (!log.moves().isOpen(move)) return;
         PathLocks.Held kept = held.handOver();
         threads.execute(() -> {
             try (kept) {
-                OptionalLong number = repeat(move, () -> {
+                OptionalLong number = retry(move, () -> {
                     // First let the store finish any pending write.
                     log.commit(log.begin());
                     return log.moves().find(move);
                 });
-                if (number.isPresent()) announce(number.getAsLong(), move);
+                if (number.isPresent()) publish(number.getAsLong(), move);
             } catch (InterruptedException closing) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    private void announce(long number, DirectoryMove move) throws InterruptedException {
+    private void publish(long number, DirectoryMove move) throws InterruptedException {
         Progress progress = new Progress(number, move);
-        repeat(move, () -> {
+        retry(move, () -> {
             progress.run();
             return number;
         });
@@ -110,7 +110,7 @@ final class RenameEventPublisher implements AutoCloseable {
         T run() throws NamespaceException, IOException;
     }
 
-    private static <T> T repeat(DirectoryMove move, Step<T> step) throws InterruptedException {
+    private static <T> T retry(DirectoryMove move, Step<T> step) throws InterruptedException {
         while (true) {
             if (Thread.interrupted()) throw new InterruptedException();
             try {
@@ -128,7 +128,7 @@ final class RenameEventPublisher implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) LOG.warn("rename event publisher did not stop in time");
+            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) LOG.warn("rename event publisher did not stop in time");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -156,7 +156,7 @@ final class RenameEventPublisher implements AutoCloseable {
             transaction = log.begin();
             events = 0;
             if (move.getAnnounced().isEmpty()) TreeWalk.below(to, entries, this);
-            else TreeWalk.continued(to, EntryPath.parse(move.getAnnounced()), entries, this);
+            else TreeWalk.resume(to, EntryPath.parse(move.getAnnounced()), entries, this);
             store.settle(to);
             transaction.announced(number);
             log.commit(transaction);
@@ -165,11 +165,11 @@ final class RenameEventPublisher implements AutoCloseable {
         @Override
         public boolean enter(EntryPath path, Entry entry) throws IOException {
             transaction.announceMove(path.moved(to, from), path, entry, origin);
-            if (++events < EVENTS_IN_TRANSACTION) return true;
-            DirectoryMove sofar = move.toBuilder().setAnnounced(path.toString()).build();
-            transaction.addToJournal(new StoreChange.Append(Journal.MOVES, number, sofar.toByteString()));
+            if (++events < EVENTS_PER_TRANSACTION) return true;
+            DirectoryMove checkpoint = move.toBuilder().setAnnounced(path.toString()).build();
+            transaction.addToJournal(new StoreChange.Append(Journal.MOVES, number, checkpoint.toByteString()));
             log.commit(transaction);
-            move = sofar;
+            move = checkpoint;
             transaction = log.begin();
             events = 0;
             return true;

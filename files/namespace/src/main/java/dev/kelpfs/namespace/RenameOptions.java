@@ -9,10 +9,10 @@ import dev.kelpfs.namespace.changelog.Origin;
  * @param createsParents whether to create missing parents of the new path; if false, its parent must exist
  * @param target a precondition on the entry at the new path
  */
-public record RenameOptions(boolean replaces, boolean makesParents, Precondition target, Origin origin) {
-    public static final RenameOptions DEFAULT = new RenameOptions(true, true, Precondition.NONE, Origin.HERE);
+public record RenameOptions(boolean replaces, boolean createsParents, Precondition target, Origin origin) {
+    public static final RenameOptions DEFAULT = new RenameOptions(true, true, Precondition.NONE, Origin.LOCAL);
 
     public RenameOptions from(Origin other) {
-        return new RenameOptions(replaces, makesParents, target, other);
+        return new RenameOptions(replaces, createsParents, target, other);
     }
 }

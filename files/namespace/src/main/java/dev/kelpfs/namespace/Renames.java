@@ -44,7 +44,7 @@ final class Renames {
         guard.requireWritable(to, guard.rule(to), Optional.empty(), source.toBuilder().setName(to.name()).build(), now);
         if (EntryMode.isDirectory(source)) guard.requireMovableBelow(from, to, change.entries);
 
-        if (!options.makesParents()) Writes.requireDirectoryAbove(change, to);
+        if (!options.createsParents()) Writes.requireDirectoryAbove(change, to);
         Optional<Entry> target = change.entries.find(to);
         options.target().check(target);
         if (target.isPresent() && !options.replaces()) throw new NamespaceException(Reason.ALREADY_EXISTS, to);
@@ -55,10 +55,10 @@ final class Renames {
         // Only expired entries can remain at the destination.
         deletes.clear(change, to, false, origin);
         deletes.delete(change, to, DeleteOptions.DEFAULT.from(origin));
-        writes.makeParents(change, to, source, origin);
+        writes.createParents(change, to, source, origin);
         boolean hasContents = EntryMode.isDirectory(source) && !change.entries.isEmpty(from);
         change.held.requireLink(source);
-        Entry moved = changed(source, change.entries.now());
+        Entry moved = withCtime(source, change.entries.now());
         if (!moved.getHardLinkId().isEmpty()) HardLinks.write(change.steps(), moved);
         change.steps().move(from, to, source, moved, origin);
         if (!hasContents) return Optional.empty();
@@ -72,7 +72,7 @@ final class Renames {
      * Returns the entry with an updated ctime. A rename counts as a change, which is how backup tools detect renamed
      * files.
      */
-    private static Entry changed(Entry entry, Instant now) {
+    private static Entry withCtime(Entry entry, Instant now) {
         return entry.toBuilder()
                 .setAttributes(entry.getAttributes().toBuilder().setCtime(now.getEpochSecond()).setCtimeNs(now.getNano())).build();
     }

@@ -54,7 +54,7 @@ final class ReplicatedStates {
 
     private void put(LockedTransaction change, EntryPath path, Entry entry, Optional<Entry> current, PathState state)
             throws NamespaceException, IOException {
-        writes.makeReplicatedParents(change, path, entry, state.origin());
+        writes.createReplicatedParents(change, path, entry, state.origin());
         if (current.isPresent()) change.steps().replace(path, current.get(), entry, state.origin());
         else change.steps().create(path, entry, state.origin());
         if (!entry.getHardLinkId().isEmpty() && isNewerLink(state, entry.getHardLinkId())) {

@@ -15,12 +15,12 @@ public interface StoredData {
     /** An implementation for a namespace without data. */
     StoredData NONE = new StoredData() {
         @Override
-        public boolean isUsual(String collection) {
+        public boolean isDefaultCollection(String collection) {
             return false;
         }
 
         @Override
-        public boolean isOnlyOfThisFiler() {
+        public boolean isSoleNamespace() {
             return true;
         }
 
@@ -39,13 +39,13 @@ public interface StoredData {
     };
 
     /** Returns whether this is the default collection for files outside buckets. */
-    boolean isUsual(String collection);
+    boolean isDefaultCollection(String collection);
 
     /**
      * Returns whether the cluster has no filer, running or stopped, with a different namespace whose buckets could use
      * the same collections. Returns false if this cannot be determined.
      */
-    boolean isOnlyOfThisFiler();
+    boolean isSoleNamespace();
 
     /** Returns the current number of files in a collection, according to the masters. */
     long files(String collection) throws IOException;

@@ -59,13 +59,13 @@ final class TreeWalk {
     }
 
     /** Resumes an earlier walk after the given visited entry. */
-    static void continued(EntryPath directory, EntryPath entered, Entries entries, TreeVisitor visitor)
+    static void resume(EntryPath directory, EntryPath entered, Entries entries, TreeVisitor visitor)
             throws NamespaceException, IOException {
         TreeWalk walk = new TreeWalk(entries);
-        Deque<EntryPath> way = new ArrayDeque<>();
-        for (EntryPath path = entered; path.isBelow(directory); path = path.parent()) way.push(path);
+        Deque<EntryPath> ancestors = new ArrayDeque<>();
+        for (EntryPath path = entered; path.isBelow(directory); path = path.parent()) ancestors.push(path);
         EntryPath above = directory;
-        for (EntryPath next : way) {
+        for (EntryPath next : ancestors) {
             walk.levels.push(walk.new Level(above, entries.stored(above).orElse(Entry.getDefaultInstance()), next.name()));
             above = next;
         }
@@ -79,8 +79,8 @@ final class TreeWalk {
             if (level.hasNext()) {
                 Entry entry = level.next();
                 EntryPath path = level.path.child(entry.getName());
-                boolean goesIn = visitor.enter(path, entry);
-                if (goesIn && EntryMode.isDirectory(entry)) levels.push(new Level(path, entry, ""));
+                boolean descend = visitor.enter(path, entry);
+                if (descend && EntryMode.isDirectory(entry)) levels.push(new Level(path, entry, ""));
             } else {
                 levels.pop();
                 if (levels.isEmpty()) return;

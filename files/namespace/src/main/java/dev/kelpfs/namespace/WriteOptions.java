@@ -14,7 +14,7 @@ import dev.kelpfs.namespace.changelog.Origin;
  */
 public record WriteOptions(Precondition precondition, Parents parents, boolean durable, boolean isComplete, boolean isSameContent,
         Origin origin) {
-    public static final WriteOptions DEFAULT = new WriteOptions(Precondition.NONE, Parents.MADE, false, false, false, Origin.HERE);
+    public static final WriteOptions DEFAULT = new WriteOptions(Precondition.NONE, Parents.CREATED, false, false, false, Origin.LOCAL);
 
     public WriteOptions onlyIf(Precondition holds) {
         return new WriteOptions(precondition.and(holds), parents, durable, isComplete, isSameContent, origin);
@@ -25,8 +25,8 @@ public record WriteOptions(Precondition precondition, Parents parents, boolean d
         return with(Parents.IGNORED);
     }
 
-    public WriteOptions with(Parents demand) {
-        return new WriteOptions(precondition, demand, durable, isComplete, isSameContent, origin);
+    public WriteOptions with(Parents handling) {
+        return new WriteOptions(precondition, handling, durable, isComplete, isSameContent, origin);
     }
 
     public WriteOptions durably() {

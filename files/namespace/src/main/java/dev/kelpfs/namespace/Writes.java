@@ -51,8 +51,8 @@ final class Writes {
         Entry ruled = options.isSameContent() ? wanted : PathGuard.keepProtection(rule, shared, wanted);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
         // Internal maintenance sets the TTL itself, and a new hard link must not make a file with other names expire.
-        boolean isDecided = options.isSameContent() || (current.isEmpty() && shared.isPresent());
-        int ttlSeconds = isDecided ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
+        boolean keepsTtl = options.isSameContent() || (current.isEmpty() && shared.isPresent());
+        int ttlSeconds = keepsTtl ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
         Entry all = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
         Entry visible = options.isSameContent() ? EntryRules.withoutHidden(all)
                 : PathGuard.protectReadOnly(rule, current, EntryRules.withoutHidden(all), change.entries.nowSeconds());
@@ -66,7 +66,7 @@ final class Writes {
 
         if (options.durable() || rule.getFsync()) change.steps().syncOnCommit();
         prepareParents(change, path, next, options);
-        Entry stored = current.isEmpty() && EntryMode.isDirectory(next) ? made(change, path, next, next) : next;
+        Entry stored = current.isEmpty() && EntryMode.isDirectory(next) ? newDirectory(change, path, next, next) : next;
         if (current.isPresent()) change.steps().replace(path, current.get(), stored, options.origin());
         else change.steps().create(path, stored, options.origin());
         List<FileChunk> candidates = new ArrayList<>(all == visible ? List.of() : all.getChunksList());
@@ -86,7 +86,7 @@ final class Writes {
      *
      * @param first the entry whose write creates the directory
      */
-    private Entry made(LockedTransaction change, EntryPath path, Entry directory, Entry first) throws NamespaceException, IOException {
+    private Entry newDirectory(LockedTransaction change, EntryPath path, Entry directory, Entry first) throws NamespaceException, IOException {
         if (!buckets.isBucket(path)) return directory;
         requireNoOldData(change, path, first);
         try {
@@ -103,26 +103,26 @@ final class Writes {
      * @param first the entry whose write creates the bucket; its data is lost if it was stored before the older bucket
      *     was deleted
      */
-    private void requireNoOldData(LockedTransaction change, EntryPath made, Entry first) throws NamespaceException, IOException {
+    private void requireNoOldData(LockedTransaction change, EntryPath newDirectory, Entry first) throws NamespaceException, IOException {
         DroppedCollections dropped = change.droppedCollections();
-        if (!dropped.awaitDeleted(made.name())) {
-            throw new NamespaceException(Reason.BUSY, "data of deleted bucket \"" + made.name() + "\" is still being removed, which requires a master and the volume servers;" + " try again later or use another name");
+        if (!dropped.awaitDeleted(newDirectory.name())) {
+            throw new NamespaceException(Reason.BUSY, "data of deleted bucket \"" + newDirectory.name() + "\" is still being removed, which requires a master and the volume servers;" + " try again later or use another name");
         }
         for (FileChunk chunk : first.getChunksList()) {
-            if (!dropped.isDroppedSince(made.name(), chunk.getModifiedTsNs())) continue;
+            if (!dropped.isDroppedSince(newDirectory.name(), chunk.getModifiedTsNs())) continue;
             throw new NamespaceException(
-                    Reason.NOT_FOUND, "bucket \"" + made.name() + "\" was deleted while the file was being stored");
+                    Reason.NOT_FOUND, "bucket \"" + newDirectory.name() + "\" was deleted while the file was being stored");
         }
     }
 
     private void prepareParents(LockedTransaction change, EntryPath path, Entry entry, WriteOptions options)
             throws NamespaceException, IOException {
         switch (options.parents()) {
-            case MADE -> makeParents(change, path, entry, options.origin());
-            case IMPLIED -> makeParents(change, path, entry, options.origin(), Making.IMPLIED);
-            case MADE_UNLESS_FILE -> {
+            case CREATED -> createParents(change, path, entry, options.origin());
+            case IMPLIED -> createParents(change, path, entry, options.origin(), ParentKind.IMPLIED);
+            case CREATED_UNLESS_FILE -> {
                 requireNoFileAbove(change, path);
-                makeParents(change, path, entry, options.origin());
+                createParents(change, path, entry, options.origin());
             }
             case REQUIRED -> requireDirectoryAbove(change, path);
             case IGNORED -> { }
@@ -146,49 +146,49 @@ final class Writes {
         }
     }
 
-    private enum Making { ORDINARY, IMPLIED, REPLICATED }
+    private enum ParentKind { ORDINARY, IMPLIED, REPLICATED }
 
     /**
      * Creates missing parent directories, top down. An ancestor that is a file becomes a directory, unless it has a
      * TTL.
      */
-    void makeParents(LockedTransaction change, EntryPath path, Entry child, Origin origin) throws NamespaceException, IOException {
-        makeParents(change, path, child, origin, Making.ORDINARY);
+    void createParents(LockedTransaction change, EntryPath path, Entry child, Origin origin) throws NamespaceException, IOException {
+        createParents(change, path, child, origin, ParentKind.ORDINARY);
     }
 
     /**
      * Creates the parents of an entry replicated from another filer. No name is rejected, and a directory replaces a
      * file of the same name.
      */
-    void makeReplicatedParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
+    void createReplicatedParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
             throws NamespaceException, IOException {
-        makeParents(change, path, child, origin, Making.REPLICATED);
+        createParents(change, path, child, origin, ParentKind.REPLICATED);
     }
 
-    private void makeParents(LockedTransaction change, EntryPath path, Entry child, Origin origin, Making making)
+    private void createParents(LockedTransaction change, EntryPath path, Entry child, Origin origin, ParentKind kind)
             throws NamespaceException, IOException {
         Deque<EntryPath> missing = new ArrayDeque<>();
         for (EntryPath parent = path.parent(); !parent.isRoot(); parent = parent.parent()) {
             Optional<Entry> above = change.entries.find(parent).filter(EntryMode::isDirectory);
-            if ((making == Making.IMPLIED ? above : ImpliedDirectory.hide(above)).isPresent()) break;
+            if ((kind == ParentKind.IMPLIED ? above : ImpliedDirectory.hide(above)).isPresent()) break;
             missing.push(parent);
         }
         if (missing.isEmpty()) return;
         change.held.require(missing.element());
         for (EntryPath parent : missing) {
             Optional<Entry> file = change.entries.find(parent);
-            if (making != Making.REPLICATED) buckets.requireName(parent);
+            if (kind != ParentKind.REPLICATED) buckets.requireValidName(parent);
             // Directories do not expire, so one converted from such a file would be left with unreadable data.
-            boolean hasEnd = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
-            if (hasEnd && making != Making.REPLICATED) {
+            boolean hasTtl = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
+            if (hasTtl && kind != ParentKind.REPLICATED) {
                 throw new NamespaceException(Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");
             }
-            if (file.isPresent() && !hasEnd) {
+            if (file.isPresent() && !hasTtl) {
                 Entry directory = ImpliedDirectory.unmark(EntryRules.asDirectory(file.get()));
-                change.steps().createParent(parent, made(change, parent, directory, child), origin);
+                change.steps().createParent(parent, newDirectory(change, parent, directory, child), origin);
             } else {
-                Entry made = made(change, parent, EntryRules.parentOf(child, parent, change.entries.nowSeconds()), child);
-                change.steps().createParent(parent, making == Making.IMPLIED ? ImpliedDirectory.mark(parent, made) : made, origin);
+                Entry newDirectory = newDirectory(change, parent, EntryRules.parentOf(child, parent, change.entries.nowSeconds()), child);
+                change.steps().createParent(parent, kind == ParentKind.IMPLIED ? ImpliedDirectory.mark(parent, newDirectory) : newDirectory, origin);
             }
         }
     }

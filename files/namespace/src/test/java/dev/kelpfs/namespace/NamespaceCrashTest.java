@@ -41,7 +41,7 @@ class NamespaceCrashTest {
     private static final int OPERATIONS = 25;
 
     @Test
-    void aCrashAtAnyWriteLeavesTheOldOrTheNewState() {
+    void crashAtAnyWriteLeavesOldOrNewState() {
         SeededRounds.run("NamespaceCrashTest", 12, seed -> {
             long writes = run(seed, Long.MAX_VALUE, false);
             assertThat(writes).isPositive();
@@ -52,10 +52,10 @@ class NamespaceCrashTest {
         });
     }
 
-    private static long run(Seed seed, long lastWrite, boolean isMade) throws Exception {
+    private static long run(Seed seed, long lastWrite, boolean isApplied) throws Exception {
         MemoryStore disk = new MemoryStore();
-        CrashingStore store = new CrashingStore(disk, lastWrite, isMade);
-        return new Run(seed, seed + ", write " + lastWrite + (isMade ? " applied" : " lost"), new Disk() {
+        CrashingStore store = new CrashingStore(disk, lastWrite, isApplied);
+        return new Run(seed, seed + ", write " + lastWrite + (isApplied ? " applied" : " lost"), new Disk() {
             @Override
             public EntryStore first() {
                 return store;
@@ -72,7 +72,7 @@ class NamespaceCrashTest {
             }
 
             @Override
-            public EntryStore again() {
+            public EntryStore reopen() {
                 return disk;
             }
         }).operations();
@@ -80,7 +80,7 @@ class NamespaceCrashTest {
 
     /** Runs the same test on a database that writes one row at a time, crashing the filer at every row. */
     @Test
-    void aCrashAtAnyRowOfADatabaseLeavesTheOldOrTheNewState() {
+    void crashAtAnyDatabaseRowLeavesOldOrNewState() {
         SeededRounds.run("NamespaceCrashTest-rows", 2, seed -> {
             long rows = runInDatabase(seed, Long.MAX_VALUE);
             assertThat(rows).isGreaterThan(10);
@@ -108,7 +108,7 @@ class NamespaceCrashTest {
             }
 
             @Override
-            public EntryStore again() throws IOException {
+            public EntryStore reopen() throws IOException {
                 return database.open();
             }
         }).operations();
@@ -123,7 +123,7 @@ class NamespaceCrashTest {
         long writes();
 
         /** Opens the store as the next process would. */
-        EntryStore again() throws IOException;
+        EntryStore reopen() throws IOException;
     }
 
     /** One sequence of operations, up to the crash. */
@@ -145,13 +145,13 @@ class NamespaceCrashTest {
         }
 
         long operations() throws Exception {
-            try (Namespace names = open(disk)) {
+            try (Namespace namespace = open(disk)) {
                 for (int i = 0; i < OPERATIONS; i++) {
                     TreeModel before = model.copy();
                     String operation;
                     try {
-                        operation = operate(names);
-                        awaitAnnouncements();
+                        operation = operate(namespace);
+                        awaitRenameEvents();
                     } catch (IOException crashed) {
                         if (!process.hasCrashed()) throw crashed;
                         recover(before, "crash");
@@ -161,7 +161,7 @@ class NamespaceCrashTest {
                         recover(before, operation);
                         return process.writes();
                     }
-                    assertThat(tree(names)).as(name + " after " + operation).isEqualTo(model.toString());
+                    assertThat(tree(namespace)).as(name + " after " + operation).isEqualTo(model.toString());
                 }
             } catch (IOException crashedAtOpen) {
                 if (!process.hasCrashed()) throw crashedAtOpen;
@@ -175,30 +175,30 @@ class NamespaceCrashTest {
             return Namespace.open(opened, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
         }
 
-        private String operate(Namespace names) throws IOException {
+        private String operate(Namespace namespace) throws IOException {
             EntryPath path = path();
             EntryPath other = path();
             return switch (random.nextInt(10)) {
                 case 0, 1, 2 -> {
                     Node file = new Node(false, List.of(++chunks, ++chunks));
                     yield check("create " + path, model.create(path, file),
-                            () -> names.create(path, entry(file), WriteOptions.DEFAULT));
+                            () -> namespace.create(path, entry(file), WriteOptions.DEFAULT));
                 }
                 case 3 -> {
                     Node directory = new Node(true, List.of());
                     yield check("mkdir " + path, model.create(path, directory),
-                            () -> names.create(path, entry(directory), WriteOptions.DEFAULT));
+                            () -> namespace.create(path, entry(directory), WriteOptions.DEFAULT));
                 }
                 case 4, 5 -> {
                     long chunk = ++chunks;
                     yield check("append " + path, model.append(path, chunk),
-                            () -> names.append(path, List.of(chunk(chunk)), WriteOptions.DEFAULT));
+                            () -> namespace.append(path, List.of(chunk(chunk)), WriteOptions.DEFAULT));
                 }
-                case 6 -> check("delete " + path, model.delete(path, false), () -> names.delete(path, DeleteOptions.DEFAULT));
+                case 6 -> check("delete " + path, model.delete(path, false), () -> namespace.delete(path, DeleteOptions.DEFAULT));
                 case 7 -> check("delete all " + path, model.delete(path, true),
-                        () -> names.delete(path, DeleteOptions.DEFAULT.recursively()));
+                        () -> namespace.delete(path, DeleteOptions.DEFAULT.recursively()));
                 default -> check("rename " + path + " " + other, model.rename(path, other),
-                        () -> names.rename(path, other, Origin.HERE));
+                        () -> namespace.rename(path, other, Origin.LOCAL));
             };
         }
 
@@ -210,8 +210,8 @@ class NamespaceCrashTest {
             try {
                 operation.run();
                 assertThat(isPossible).as(name + ": " + what + " succeeded").isTrue();
-            } catch (NamespaceException refused) {
-                assertThat(isPossible).as(name + ": " + what + " was rejected: " + refused.getMessage()).isFalse();
+            } catch (NamespaceException rejected) {
+                assertThat(isPossible).as(name + ": " + what + " was rejected: " + rejected.getMessage()).isFalse();
             }
             return what;
         }
@@ -224,11 +224,11 @@ class NamespaceCrashTest {
 
         /** Opens the store as the next process finds it. */
         private void recover(TreeModel before, String operation) throws Exception {
-            disk = process.again();
+            disk = process.reopen();
             isRecovering = true;
-            try (Namespace names = open(disk)) {
-                awaitAnnouncements();
-                String now = tree(names);
+            try (Namespace namespace = open(disk)) {
+                awaitRenameEvents();
+                String now = tree(namespace);
                 String what = name + " after " + operation;
                 if (!now.equals(before.toString()) && !now.equals(model.toString())) {
                     // Only a recursive delete may be partially applied.
@@ -237,18 +237,18 @@ class NamespaceCrashTest {
                     assertThat(rest).as(what).containsAll(model.toString().lines().toList());
                     assertThat(model.nodes.size()).as(what + " something was deleted").isLessThan(before.nodes.size());
                 }
-                assertThat(followed().toString()).as(what + ", as replayed from events").isEqualTo(now);
+                assertThat(replayEvents().toString()).as(what + ", as replayed from events").isEqualTo(now);
                 checkData(what, now);
             }
         }
 
-        private void awaitAnnouncements() throws Exception {
+        private void awaitRenameEvents() throws Exception {
             Await.until("events for the contents of renamed directories are published", Duration.ofSeconds(60),
                     () -> process.hasCrashed() && !isRecovering || disk.lastNumber(Journal.MOVES) == 0);
         }
 
         /** Returns the tree that a subscriber would build from the events alone. */
-        private TreeModel followed() throws IOException {
+        private TreeModel replayEvents() throws IOException {
             TreeModel copy = new TreeModel();
             ChangeLog.open(disk, InstantSource.system(), new Random(1)).read(0, event -> {
                 EventNotification change = event.getEventNotification();
@@ -270,24 +270,24 @@ class NamespaceCrashTest {
                 try {
                     DataDeletion.parseFrom(record.bytes()).getChunksList().forEach(chunk -> unneeded.add(chunk.getFid().getFileKey()));
                     return true;
-                } catch (IOException damaged) {
-                    throw new AssertionError(damaged);
+                } catch (IOException corrupt) {
+                    throw new AssertionError(corrupt);
                 }
             });
-            TreeSet<Long> told = new TreeSet<>();
+            TreeSet<Long> published = new TreeSet<>();
             ChangeLog.open(disk, InstantSource.system(), new Random(1)).read(0, event -> {
-                event.getEventNotification().getNewEntry().getChunksList().forEach(chunk -> told.add(chunk.getFid().getFileKey()));
+                event.getEventNotification().getNewEntry().getChunksList().forEach(chunk -> published.add(chunk.getFid().getFileKey()));
                 return true;
             });
-            for (long chunk : told) {
+            for (long chunk : published) {
                 boolean isNeeded = tree.matches("(?s).*[\\[ ]" + chunk + "[],].*");
                 assertThat(unneeded.contains(chunk)).as(what + ": chunk " + chunk + " is queued for deletion").isNotEqualTo(isNeeded);
             }
         }
 
-        private static String tree(Namespace names) throws Exception {
+        private static String tree(Namespace namespace) throws Exception {
             TreeModel found = new TreeModel();
-            names.walk(EntryPath.ROOT, new TreeVisitor() {
+            namespace.walk(EntryPath.ROOT, new TreeVisitor() {
                 @Override
                 public boolean enter(EntryPath path, Entry entry) {
                     found.nodes.put(path, node(entry));

@@ -40,16 +40,16 @@ class NamespaceHistoryTest {
     private static final int HISTORIES = 150;
 
     @Test
-    void answersOfConcurrentClientsHaveAnOrder() {
+    void concurrentOperationsAreLinearizable() {
         SeededRounds.run("NamespaceHistoryTest", 2, seed -> {
             try (TestDirectory directory = TestDirectory.create("history");
                     EntryStore store = RocksDbStore.open(directory.resolve("names"));
-                    Namespace names = Namespace.open(store, ChangeLog.open(store, InstantSource.system(), new Random(1)),
+                    Namespace namespace = Namespace.open(store, ChangeLog.open(store, InstantSource.system(), new Random(1)),
                             InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
                     ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
                 for (int i = 0; i < HISTORIES; i++) {
-                    List<OperationHistory.Call> history = history(names, threads, seed.derive(i), "/h" + i);
-                    assertThat(OperationHistory.hasOrder(history)).as(seed + ", history " + i + ": " + history).isTrue();
+                    List<OperationHistory.Call> history = history(namespace, threads, seed.derive(i), "/h" + i);
+                    assertThat(OperationHistory.isLinearizable(history)).as(seed + ", history " + i + ": " + history).isTrue();
                 }
             }
         });
@@ -59,18 +59,18 @@ class NamespaceHistoryTest {
      * Tests the checker itself: a read that returns a deleted file is invalid unless the delete was still in progress.
      */
     @Test
-    void staleAnswersHaveNoOrder() {
-        OperationHistory.Call made = call(OperationHistory.Kind.CREATE, "made", 1, 2);
-        OperationHistory.Call gone = call(OperationHistory.Kind.DELETE, "gone", 3, 5);
-        assertThat(OperationHistory.hasOrder(List.of(made, gone, call(OperationHistory.Kind.FIND, "7", 6, 7)))).isFalse();
-        assertThat(OperationHistory.hasOrder(List.of(made, gone, call(OperationHistory.Kind.FIND, "7", 4, 7)))).isTrue();
+    void staleReadIsNotLinearizable() {
+        OperationHistory.Call created = call(OperationHistory.Kind.CREATE, "made", 1, 2);
+        OperationHistory.Call deleted = call(OperationHistory.Kind.DELETE, "gone", 3, 5);
+        assertThat(OperationHistory.isLinearizable(List.of(created, deleted, call(OperationHistory.Kind.FIND, "7", 6, 7)))).isFalse();
+        assertThat(OperationHistory.isLinearizable(List.of(created, deleted, call(OperationHistory.Kind.FIND, "7", 4, 7)))).isTrue();
     }
 
-    private static OperationHistory.Call call(OperationHistory.Kind kind, String answer, long called, long answered) {
-        return new OperationHistory.Call(new OperationHistory.Operation(kind, "a", "b", 7), answer, called, answered);
+    private static OperationHistory.Call call(OperationHistory.Kind kind, String result, long called, long returned) {
+        return new OperationHistory.Call(new OperationHistory.Operation(kind, "a", "b", 7), result, called, returned);
     }
 
-    private static List<OperationHistory.Call> history(Namespace names, ExecutorService threads, Seed seed, String root) throws Exception {
+    private static List<OperationHistory.Call> history(Namespace namespace, ExecutorService threads, Seed seed, String root) throws Exception {
         AtomicLong time = new AtomicLong();
         List<OperationHistory.Call> history = Collections.synchronizedList(new ArrayList<>());
         CyclicBarrier start = new CyclicBarrier(CLIENTS);
@@ -82,9 +82,9 @@ class NamespaceHistoryTest {
                 for (int i = 0; i < OPERATIONS; i++) {
                     OperationHistory.Operation operation = OperationHistory.Operation.random(random);
                     long called = time.incrementAndGet();
-                    Map<OperationHistory.Operation, String> answers = answers(names, root, operation);
-                    long answered = time.incrementAndGet();
-                    answers.forEach((about, answer) -> history.add(new OperationHistory.Call(about, answer, called, answered)));
+                    Map<OperationHistory.Operation, String> results = results(namespace, root, operation);
+                    long returned = time.incrementAndGet();
+                    results.forEach((about, result) -> history.add(new OperationHistory.Call(about, result, called, returned)));
                 }
                 return null;
             }));
@@ -97,34 +97,34 @@ class NamespaceHistoryTest {
      * Runs one operation. A listing is not a snapshot: it observes each name at a different moment, as if the names
      * were looked up one by one.
      */
-    private static Map<OperationHistory.Operation, String> answers(Namespace names, String root, OperationHistory.Operation operation)
+    private static Map<OperationHistory.Operation, String> results(Namespace namespace, String root, OperationHistory.Operation operation)
             throws Exception {
-        if (operation.kind() != OperationHistory.Kind.LIST) return Map.of(operation, answer(names, root, operation));
-        Map<OperationHistory.Operation, String> answers = new HashMap<>();
-        for (String name : OperationHistory.NAMES) answers.put(OperationHistory.Operation.find(name), "none");
-        names.list(EntryPath.parse(root), NameRange.ALL,
-                entry -> answers.put(OperationHistory.Operation.find(entry.getName()), "" + entry.getAttributes().getUid()) != null);
-        return answers;
+        if (operation.kind() != OperationHistory.Kind.LIST) return Map.of(operation, result(namespace, root, operation));
+        Map<OperationHistory.Operation, String> results = new HashMap<>();
+        for (String name : OperationHistory.NAMES) results.put(OperationHistory.Operation.find(name), "none");
+        namespace.list(EntryPath.parse(root), NameRange.ALL,
+                entry -> results.put(OperationHistory.Operation.find(entry.getName()), "" + entry.getAttributes().getUid()) != null);
+        return results;
     }
 
-    private static String answer(Namespace names, String root, OperationHistory.Operation operation) throws Exception {
+    private static String result(Namespace namespace, String root, OperationHistory.Operation operation) throws Exception {
         EntryPath path = EntryPath.parse(root + "/" + operation.name());
         try {
             return switch (operation.kind()) {
                 case CREATE -> {
                     Entry file = Entry.newBuilder()
                             .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setUid(operation.value())).build();
-                    names.create(path, file, WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT));
+                    namespace.create(path, file, WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT));
                     yield "made";
                 }
-                case DELETE -> names.delete(path, DeleteOptions.DEFAULT).isPresent() ? "gone" : "none";
+                case DELETE -> namespace.delete(path, DeleteOptions.DEFAULT).isPresent() ? "gone" : "none";
                 case RENAME -> {
-                    names.rename(path, EntryPath.parse(root + "/" + operation.other()), Origin.HERE);
+                    namespace.rename(path, EntryPath.parse(root + "/" + operation.other()), Origin.LOCAL);
                     yield "moved";
                 }
-                case FIND, LIST -> names.find(path).map(entry -> "" + entry.getAttributes().getUid()).orElse("none");
+                case FIND, LIST -> namespace.find(path).map(entry -> "" + entry.getAttributes().getUid()).orElse("none");
             };
-        } catch (NamespaceException refused) {
+        } catch (NamespaceException rejected) {
             return "refused";
         }
     }

@@ -47,57 +47,57 @@ class NamespaceTest {
     private final MemoryStore store = new MemoryStore();
     private final InstantSource clock = InstantSource.fixed(Instant.ofEpochSecond(NOW));
     private ChangeLog log;
-    private Namespace names;
+    private Namespace namespace;
     private PathRules rules = PathRules.NONE;
-    private final KnownData data = new KnownData();
+    private final FakeStoredData data = new FakeStoredData();
 
     @BeforeEach
     void open() throws IOException {
         log = ChangeLog.open(store, clock, new Random(1));
-        names = Namespace.open(store, log, clock, new BucketPaths(path("/buckets")), () -> rules, data);
+        namespace = Namespace.open(store, log, clock, new BucketPaths(path("/buckets")), () -> rules, data);
     }
 
     @AfterEach
     void close() {
-        names.close();
+        namespace.close();
     }
 
     @Test
-    void makesMissingDirectoriesAndAnnouncesThemFirst() throws Exception {
+    void createsMissingParentsAndPublishesThemFirst() throws Exception {
         create("/a/b/f", 0640);
-        Entry parent = names.find(path("/a/b")).orElseThrow();
+        Entry parent = namespace.find(path("/a/b")).orElseThrow();
         assertThat(parent.getAttributes().getFileMode()).isEqualTo(EntryMode.DIRECTORY | 0751);
         assertThat(parent.getAttributes().getCrtime()).isEqualTo(NOW);
         assertThat(events()).containsExactly("+/a", "+/a/b", "+/a/b/f");
     }
 
     @Test
-    void aFileBelowWhichSomethingIsStoredBecomesADirectory() throws Exception {
+    void fileBecomesDirectoryWhenChildIsCreated() throws Exception {
         create("/f", 0600);
         create("/f/g", 0600);
-        assertThat(names.find(path("/f")).orElseThrow().getAttributes().getFileMode()).isEqualTo(EntryMode.DIRECTORY | 0711);
+        assertThat(namespace.find(path("/f")).orElseThrow().getAttributes().getFileMode()).isEqualTo(EntryMode.DIRECTORY | 0711);
         assertThat(events()).containsExactly("+/f", "+/f", "+/f/g");
 
-        names.create(path("/short"), file("short", 0600, expiring(NOW)), WriteOptions.DEFAULT);
+        namespace.create(path("/short"), file("short", 0600, expiring(NOW)), WriteOptions.DEFAULT);
         assertThatThrownBy(() -> create("/short/g", 0600)).hasMessageContaining("/short is a file with a TTL");
-        EntryVersion there = new EntryVersion(NOW * 1_000_000_000 + 1, 7);
-        names.apply(new PathState(
-                path("/short/g"), Optional.of(file("g", 0600, FuseAttributes.newBuilder())), there, Origin.HERE, List.of(),
+        EntryVersion remoteVersion = new EntryVersion(NOW * 1_000_000_000 + 1, 7);
+        namespace.apply(new PathState(
+                path("/short/g"), Optional.of(file("g", 0600, FuseAttributes.newBuilder())), remoteVersion, Origin.LOCAL, List.of(),
                 ByteString.EMPTY, ByteString.EMPTY));
-        assertThat(names.find(path("/short/g"))).as("rejecting it would block replication from the other filer").isPresent();
+        assertThat(namespace.find(path("/short/g"))).as("rejecting it would block replication from the other filer").isPresent();
     }
 
     /**
      * Otherwise its data would be deleted along with the old bucket's, because both use the collection of that name.
      */
     @Test
-    void aBucketIsMadeAgainWhenTheOldDataIsDeleted() throws Exception {
+    void recreatingBucketWaitsForOldDataDeletion() throws Exception {
         log.droppedCollections().follow(List.of());
         create("/buckets/one/f", 0600);
-        names.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
+        namespace.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
         AtomicBoolean isDeleted = new AtomicBoolean();
         AtomicBoolean wasDeletedBefore = new AtomicBoolean();
-        Thread maker = Thread.ofPlatform().start(() -> {
+        Thread creator = Thread.ofPlatform().start(() -> {
             try {
                 create("/buckets/one/f", 0600);
                 wasDeletedBefore.set(isDeleted.get());
@@ -105,26 +105,26 @@ class NamespaceTest {
                 throw new IllegalStateException(failed);
             }
         });
-        Await.until("the creator is blocked or has finished", Await.LONGEST,
-                () -> maker.getState() == Thread.State.TIMED_WAITING || !maker.isAlive());
+        Await.until("the creator is blocked or has finished", Await.MAX_TIMEOUT,
+                () -> creator.getState() == Thread.State.TIMED_WAITING || !creator.isAlive());
         isDeleted.set(true);
         log.droppedCollections().deleted("one");
-        maker.join();
+        creator.join();
         assertThat(wasDeletedBefore).isTrue();
-        assertThat(names.find(path("/buckets/one/f"))).isPresent();
+        assertThat(namespace.find(path("/buckets/one/f"))).isPresent();
     }
 
     @Test
-    void aFileThatWasStoredBeforeItsBucketWasDeletedIsRefused() throws Exception {
+    void rejectsChunksUploadedBeforeBucketDeletion() throws Exception {
         log.droppedCollections().follow(List.of());
         create("/buckets/one/f", 0600);
-        names.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
+        namespace.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
         log.droppedCollections().deleted("one");
         FileChunk early = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).setModifiedTsNs(NOW * 1_000_000_000 - 1).build();
         Entry file = Entry.newBuilder().addChunks(early).build();
-        refused(Reason.NOT_FOUND, () -> names.create(path("/buckets/one/g"), file, WriteOptions.DEFAULT));
+        assertRejected(Reason.NOT_FOUND, () -> namespace.create(path("/buckets/one/g"), file, WriteOptions.DEFAULT));
         Entry later = Entry.newBuilder().addChunks(early.toBuilder().setModifiedTsNs(NOW * 1_000_000_000 + 1)).build();
-        assertThat(names.create(path("/buckets/one/g"), later, WriteOptions.DEFAULT).entry().getChunksCount()).isOne();
+        assertThat(namespace.create(path("/buckets/one/g"), later, WriteOptions.DEFAULT).entry().getChunksCount()).isOne();
     }
 
     /**
@@ -132,11 +132,11 @@ class NamespaceTest {
      * dropped.
      */
     @Test
-    void aBucketThatOthersHaveTooIsDeletedFileByFile() throws Exception {
-        log.share();
+    void deletesSharedBucketFileByFile() throws Exception {
+        log.markShared();
         FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        names.create(path("/buckets/one/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
-        names.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
+        namespace.create(path("/buckets/one/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
+        namespace.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
         List<DataDeletion> deletions = new ArrayList<>();
         store.read(Journal.DELETIONS, 0, record -> deletions.add(parse(record)));
         assertThat(deletions).singleElement().satisfies(deletion -> {
@@ -148,45 +148,45 @@ class NamespaceTest {
     private static DataDeletion parse(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes());
-        } catch (IOException damaged) {
-            throw new AssertionError(damaged);
+        } catch (IOException corrupt) {
+            throw new AssertionError(corrupt);
         }
     }
 
     /** With a newer version, the expiry would remove an object that another filer has since stored at that path. */
     @Test
-    void anExpiredObjectKeepsItsVersion() throws Exception {
+    void expiredObjectKeepsVersion() throws Exception {
         log.recordVersions();
         EntryPath object = path("/buckets/one/f");
         Entry expired = Entry.newBuilder().putExtended("Seaweed-X-Amz-Meta-a", ByteString.copyFromUtf8("b"))
                 .setAttributes(FuseAttributes.newBuilder().setTtlSec(1).setCrtime(NOW - 9).setMtime(NOW - 9)).build();
-        names.create(object, expired, WriteOptions.DEFAULT);
+        namespace.create(object, expired, WriteOptions.DEFAULT);
         EntryVersion version = log.version(object);
-        assertThat(names.find(object)).isEmpty();
+        assertThat(namespace.find(object)).isEmpty();
         assertThat(events()).last().isEqualTo("-/buckets/one/f");
         assertThat(log.version(object)).isEqualTo(version);
     }
 
     @Test
-    void deletesADirectoryFromTheInside() throws Exception {
+    void deletesDirectoryBottomUp() throws Exception {
         for (String file : List.of("/d/x", "/d/s/y", "/d/s/z")) create(file, 0600);
-        refused(Reason.NOT_EMPTY, () -> names.delete(path("/d"), DeleteOptions.DEFAULT));
+        assertRejected(Reason.NOT_EMPTY, () -> namespace.delete(path("/d"), DeleteOptions.DEFAULT));
         int before = events().size();
-        names.delete(path("/d"), DeleteOptions.DEFAULT.recursively());
+        namespace.delete(path("/d"), DeleteOptions.DEFAULT.recursively());
         assertThat(events().subList(before, events().size())).containsExactly("-/d/s/y", "-/d/s/z", "-/d/s", "-/d/x", "-/d");
-        assertThat(names.find(path("/d/s/y"))).isEmpty();
-        assertThat(names.delete(path("/d"), DeleteOptions.DEFAULT)).as("delete is idempotent").isEmpty();
+        assertThat(namespace.find(path("/d/s/y"))).isEmpty();
+        assertThat(namespace.delete(path("/d"), DeleteOptions.DEFAULT)).as("delete is idempotent").isEmpty();
     }
 
     @Test
-    void renamesADirectoryAndAnnouncesItsContents() throws Exception {
+    void directoryRenamePublishesEventsForContents() throws Exception {
         for (String file : List.of("/d/x", "/d/s/y", "/e/old")) create(file, 0600);
-        refused(Reason.NOT_EMPTY, () -> names.rename(path("/d"), path("/e"), Origin.HERE));
-        names.delete(path("/e/old"), DeleteOptions.DEFAULT);
+        assertRejected(Reason.NOT_EMPTY, () -> namespace.rename(path("/d"), path("/e"), Origin.LOCAL));
+        namespace.delete(path("/e/old"), DeleteOptions.DEFAULT);
         int before = events().size();
-        names.rename(path("/d"), path("/e"), Origin.HERE);
-        assertThat(names.find(path("/e/s/y"))).isPresent();
-        assertThat(names.find(path("/d/s/y"))).isEmpty();
+        namespace.rename(path("/d"), path("/e"), Origin.LOCAL);
+        assertThat(namespace.find(path("/e/s/y"))).isPresent();
+        assertThat(namespace.find(path("/d/s/y"))).isEmpty();
 
         // A write to the old path is ordered after all events for its former contents.
         create("/d/x", 0600);
@@ -196,113 +196,113 @@ class NamespaceTest {
 
     /** A rename updates ctime, as on local file systems. Backup tools rely on this to detect renamed files. */
     @Test
-    void aRenameIsAChange() throws Exception {
+    void renameUpdatesCtime() throws Exception {
         for (String path : List.of("/old/file", "/old/link", "/old/directory/file")) {
             Entry.Builder entry = file("", 0600, FuseAttributes.newBuilder().setMtime(NOW - 9).setCtime(NOW - 9)).toBuilder();
             if (path.endsWith("link")) entry.setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1")).setHardLinkCounter(2);
-            names.create(path(path), entry.build(), WriteOptions.DEFAULT);
+            namespace.create(path(path), entry.build(), WriteOptions.DEFAULT);
         }
         for (String name : List.of("file", "link", "directory")) {
-            FuseAttributes before = names.find(path("/old/" + name)).orElseThrow().getAttributes();
-            names.rename(path("/old/" + name), path("/new-" + name), Origin.HERE);
-            FuseAttributes moved = names.find(path("/new-" + name)).orElseThrow().getAttributes();
+            FuseAttributes before = namespace.find(path("/old/" + name)).orElseThrow().getAttributes();
+            namespace.rename(path("/old/" + name), path("/new-" + name), Origin.LOCAL);
+            FuseAttributes moved = namespace.find(path("/new-" + name)).orElseThrow().getAttributes();
             assertThat(moved.getCtime()).as(name).isEqualTo(NOW);
             assertThat(moved.getMtime()).as(name).isEqualTo(before.getMtime());
         }
     }
 
     @Test
-    void refusesMovesThatWouldLoseSomething() throws Exception {
+    void rejectsUnsafeRenames() throws Exception {
         create("/d/f", 0600);
         create("/g", 0600);
         create("/buckets/one/f", 0600);
         create("/buckets/two/f", 0600);
-        refused(Reason.INVALID, () -> names.rename(path("/d"), path("/d/f/e"), Origin.HERE));
-        refused(Reason.IS_DIRECTORY, () -> names.rename(path("/g"), path("/d"), Origin.HERE));
-        refused(Reason.IS_FILE, () -> names.rename(path("/d"), path("/g"), Origin.HERE));
-        refused(Reason.NOT_FOUND, () -> names.rename(path("/none"), path("/x"), Origin.HERE));
-        refused(Reason.INVALID, () -> names.rename(path("/buckets/one"), path("/buckets/three"), Origin.HERE));
-        refused(Reason.INVALID, () -> names.rename(path("/buckets/one/f"), path("/buckets/two/g"), Origin.HERE));
-        names.rename(path("/d"), path("/da"), Origin.HERE);
-        assertThat(names.find(path("/da/f"))).isPresent();
+        assertRejected(Reason.INVALID, () -> namespace.rename(path("/d"), path("/d/f/e"), Origin.LOCAL));
+        assertRejected(Reason.IS_DIRECTORY, () -> namespace.rename(path("/g"), path("/d"), Origin.LOCAL));
+        assertRejected(Reason.IS_FILE, () -> namespace.rename(path("/d"), path("/g"), Origin.LOCAL));
+        assertRejected(Reason.NOT_FOUND, () -> namespace.rename(path("/none"), path("/x"), Origin.LOCAL));
+        assertRejected(Reason.INVALID, () -> namespace.rename(path("/buckets/one"), path("/buckets/three"), Origin.LOCAL));
+        assertRejected(Reason.INVALID, () -> namespace.rename(path("/buckets/one/f"), path("/buckets/two/g"), Origin.LOCAL));
+        namespace.rename(path("/d"), path("/da"), Origin.LOCAL);
+        assertThat(namespace.find(path("/da/f"))).isPresent();
     }
 
     @Test
-    void showsNothingThatIsOver() throws Exception {
-        names.create(path("/d/old"), file("old", 0600, expiring(NOW - 60)), WriteOptions.DEFAULT);
-        names.create(path("/d/new"), file("new", 0600, expiring(NOW - 59)), WriteOptions.DEFAULT);
+    void hidesExpiredEntries() throws Exception {
+        namespace.create(path("/d/old"), file("old", 0600, expiring(NOW - 60)), WriteOptions.DEFAULT);
+        namespace.create(path("/d/new"), file("new", 0600, expiring(NOW - 59)), WriteOptions.DEFAULT);
         assertThat(list("/d")).containsExactly("new");
-        assertThat(names.find(path("/d/old"))).isEmpty();
+        assertThat(namespace.find(path("/d/old"))).isEmpty();
         assertThat(store.find(path("/d/old"))).as("an expired entry is removed on access").isEmpty();
     }
 
     @Test
-    void editsWhatIsThereNow() throws Exception {
+    void editsCurrentEntry() throws Exception {
         create("/f", 0600);
-        Written same = names.edit(path("/f"), current -> current.orElseThrow(), WriteOptions.DEFAULT);
+        Written same = namespace.edit(path("/f"), current -> current.orElseThrow(), WriteOptions.DEFAULT);
         assertThat(same.event()).as("no change, so no event").isEmpty();
-        Written changed = names.edit(path("/f"),
+        Written changed = namespace.edit(path("/f"),
                 current -> current.orElseThrow().toBuilder().putExtended("k", com.google.protobuf.ByteString.copyFromUtf8("v")).build(),
                 WriteOptions.DEFAULT);
-        assertThat(names.find(path("/f"))).contains(changed.entry());
-        refused(Reason.ALREADY_EXISTS, () -> names.create(path("/f"), file("f", 0600, FuseAttributes.newBuilder()),
+        assertThat(namespace.find(path("/f"))).contains(changed.entry());
+        assertRejected(Reason.ALREADY_EXISTS, () -> namespace.create(path("/f"), file("f", 0600, FuseAttributes.newBuilder()),
                 WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT)));
     }
 
     @Test
-    void severalChangesAreSeenTogetherOrNotAtAll() throws Exception {
+    void transactionsAreAtomic() throws Exception {
         create("/parts/1", 0600);
-        names.change(List.of(path("/object")), changes -> {
+        namespace.change(List.of(path("/object")), changes -> {
             changes.create(path("/object"), file("object", 0600, FuseAttributes.newBuilder()), WriteOptions.DEFAULT);
             assertThat(changes.find(path("/object"))).as("visible in the transaction").isPresent();
-            assertThat(names.find(path("/object"))).as("not visible outside the transaction").isEmpty();
+            assertThat(namespace.find(path("/object"))).as("not visible outside the transaction").isEmpty();
             changes.delete(path("/parts"), DeleteOptions.DEFAULT.recursively().keepingData());
             return true;
         });
-        assertThat(names.find(path("/object"))).isPresent();
-        assertThat(names.find(path("/parts/1"))).isEmpty();
+        assertThat(namespace.find(path("/object"))).isPresent();
+        assertThat(namespace.find(path("/parts/1"))).isEmpty();
 
-        refused(Reason.NOT_FOUND, () -> names.change(List.of(), changes -> {
+        assertRejected(Reason.NOT_FOUND, () -> namespace.change(List.of(), changes -> {
             changes.delete(path("/object"), DeleteOptions.DEFAULT);
             throw new NamespaceException(Reason.NOT_FOUND, "something else");
         }));
-        assertThat(names.find(path("/object"))).as("a rejected transaction has no effect").isPresent();
+        assertThat(namespace.find(path("/object"))).as("a rejected transaction has no effect").isPresent();
     }
 
     @Test
-    void keepsToTheRulesOfAPath() throws Exception {
+    void enforcesPathRules() throws Exception {
         create("/ro/old", 0600);
-        names.create(path("/w/d/f"), file("f", 0400, FuseAttributes.newBuilder()).toBuilder().setWormEnforcedAtTsNs(1).build(),
+        namespace.create(path("/w/d/f"), file("f", 0400, FuseAttributes.newBuilder()).toBuilder().setWormEnforcedAtTsNs(1).build(),
                 WriteOptions.DEFAULT);
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/ro", "readOnly": true}, {"locationPrefix": "/w", "worm": true},
                 {"locationPrefix": "/s", "maxFileNameLength": 3, "ttl": "3m"}]}""");
-        refused(Reason.READ_ONLY, () -> create("/ro/new", 0600));
+        assertRejected(Reason.READ_ONLY, () -> create("/ro/new", 0600));
         create("/w/x", 0600);
-        refused(Reason.READ_ONLY, () -> names.rename(path("/w/x"), path("/ro/x"), Origin.HERE));
-        names.edit(path("/ro/old"), current -> current.orElseThrow().toBuilder().setQuota(1).build(), WriteOptions.DEFAULT);
-        names.delete(path("/ro/old"), DeleteOptions.DEFAULT);
+        assertRejected(Reason.READ_ONLY, () -> namespace.rename(path("/w/x"), path("/ro/x"), Origin.LOCAL));
+        namespace.edit(path("/ro/old"), current -> current.orElseThrow().toBuilder().setQuota(1).build(), WriteOptions.DEFAULT);
+        namespace.delete(path("/ro/old"), DeleteOptions.DEFAULT);
 
-        refused(Reason.WRITE_ONCE, () -> names.delete(path("/w"), DeleteOptions.DEFAULT.recursively()));
-        refused(Reason.WRITE_ONCE, () -> names.rename(path("/w/d"), path("/e"), Origin.HERE));
-        refused(Reason.WRITE_ONCE, () -> create("/w/d/f", 0600));
-        names.edit(path("/w/d/f"), current -> current.orElseThrow().toBuilder().setQuota(1).build(),
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path("/w"), DeleteOptions.DEFAULT.recursively()));
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/w/d"), path("/e"), Origin.LOCAL));
+        assertRejected(Reason.WRITE_ONCE, () -> create("/w/d/f", 0600));
+        namespace.edit(path("/w/d/f"), current -> current.orElseThrow().toBuilder().setQuota(1).build(),
                 WriteOptions.DEFAULT.withSameContent());
-        refused(Reason.NAME_TOO_LONG, () -> create("/s/four", 0600));
+        assertRejected(Reason.NAME_TOO_LONG, () -> create("/s/four", 0600));
         create("/s/abc", 0600);
         assertThat(store.find(path("/s/abc")).orElseThrow().getAttributes().getTtlSec()).isEqualTo(180);
     }
 
     /** Regression test: moved files expired after the TTL of their old path. */
     @Test
-    void movedFilesLiveAsLongAsTheirNewPathSays() throws Exception {
+    void movedFilesTakeTtlOfNewPath() throws Exception {
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/tmp/", "ttl": "1m"}, {"locationPrefix": "/logs/", "ttl": "1h"}]}""");
         FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
         for (String file : List.of("/tmp/x", "/tmp/dir/a/x", "/keep/x", "/keep/dir/x")) {
-            names.create(path(file), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
+            namespace.create(path(file), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         }
-        names.create(path("/asked"), Entry.newBuilder().addChunks(chunk)
+        namespace.create(path("/asked"), Entry.newBuilder().addChunks(chunk)
                 .setAttributes(FuseAttributes.newBuilder().setTtlSec(300)).build(), WriteOptions.DEFAULT);
         assertThat(ttlOf("/tmp/dir/a/x")).isEqualTo(60);
         String[][] moves = {
@@ -311,7 +311,7 @@ class NamespaceTest {
             {"/tmp/new", "/logs/new", "/logs/new", "3600"}, {"/asked", "/elsewhere", "/elsewhere", "300"}};
         for (String[] move : moves) {
             data.copies.clear();
-            names.rename(path(move[0]), path(move[1]), Origin.HERE);
+            namespace.rename(path(move[0]), path(move[1]), Origin.LOCAL);
             assertThat(ttlOf(move[2])).as("%s after the move", move[2]).isEqualTo(Integer.parseInt(move[3]));
             // The data lives as long as the entry.
             assertThat(data.copies).isEqualTo(move[3].equals("300") ? List.of() : List.of(Ttl.covering(Integer.parseInt(move[3]))));
@@ -320,13 +320,13 @@ class NamespaceTest {
 
     /** Gateways move an object in their own transaction, which sees the entries at both keys. */
     @Test
-    void aFileThatIsMovedInATransactionLivesAsLongAsItsNewPathSays() throws Exception {
+    void transactionalMoveTakesTtlOfNewPath() throws Exception {
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/tmp/\", \"ttl\": \"1m\"}]}");
         FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        names.create(path("/tmp/x"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
+        namespace.create(path("/tmp/x"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         data.copies.clear();
         for (String[] move : new String[][] {{"/tmp/x", "/kept", "0"}, {"/kept", "/tmp/back", "60"}}) {
-            names.change(List.of(), changes -> {
+            namespace.change(List.of(), changes -> {
                 Entry file = changes.find(path(move[0])).orElseThrow();
                 changes.delete(path(move[0]), DeleteOptions.DEFAULT.keepingData());
                 return changes.create(path(move[1]), file.toBuilder().clearName().build(), WriteOptions.DEFAULT);
@@ -338,44 +338,44 @@ class NamespaceTest {
 
     /** Regression test: the rule applied only to uploads. */
     @Test
-    void filesThatAreMovedToAWriteOncePathAreProtectedThere() throws Exception {
+    void protectsFilesMovedToWormPath() throws Exception {
         create("/open/old", 0600);
         create("/open/dir/a/x", 0600);
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/fixed/", "worm": true, "wormRetentionTimeSeconds": 3600}]}""");
-        names.rename(path("/open/old"), path("/fixed/old"), Origin.HERE);
-        names.rename(path("/open/dir"), path("/fixed/dir"), Origin.HERE);
+        namespace.rename(path("/open/old"), path("/fixed/old"), Origin.LOCAL);
+        namespace.rename(path("/open/dir"), path("/fixed/dir"), Origin.LOCAL);
         for (String file : List.of("/fixed/old", "/fixed/dir/a/x")) {
-            refused(Reason.WRITE_ONCE, () -> names.delete(path(file), DeleteOptions.DEFAULT));
-            refused(Reason.WRITE_ONCE, () -> names.rename(path(file), path("/out"), Origin.HERE));
+            assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path(file), DeleteOptions.DEFAULT));
+            assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path(file), path("/out"), Origin.LOCAL));
         }
         // Its mtime is old, but retention counts from its arrival.
         Entry copied = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileMode(0600).setMtime(1)).build();
-        names.create(path("/fixed/copied"), copied, WriteOptions.DEFAULT.complete());
-        refused(Reason.WRITE_ONCE, () -> names.delete(path("/fixed/copied"), DeleteOptions.DEFAULT));
+        namespace.create(path("/fixed/copied"), copied, WriteOptions.DEFAULT.complete());
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path("/fixed/copied"), DeleteOptions.DEFAULT));
     }
 
     /** Otherwise a protected file could be modified through its other link. */
     @Test
-    void whatARuleProtectsGetsNoOtherName() throws Exception {
+    void rejectsHardLinksToProtectedFiles() throws Exception {
         create("/closed/x", 0600);
         create("/fixed/x", 0600);
         create("/open/x", 0600);
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/closed/\", \"readOnly\": true},"
                 + " {\"locationPrefix\": \"/fixed/\", \"worm\": true}]}");
-        refused(Reason.READ_ONLY, () -> link("/closed/x", "/open/new"));
-        refused(Reason.WRITE_ONCE, () -> link("/fixed/x", "/open/new"));
-        refused(Reason.WRITE_ONCE, () -> link("/open/x", "/fixed/new"));
+        assertRejected(Reason.READ_ONLY, () -> link("/closed/x", "/open/new"));
+        assertRejected(Reason.WRITE_ONCE, () -> link("/fixed/x", "/open/new"));
+        assertRejected(Reason.WRITE_ONCE, () -> link("/open/x", "/fixed/new"));
         link("/open/x", "/open/new");
-        refused(Reason.WRITE_ONCE, () -> names.rename(path("/open/new"), path("/fixed/new"), Origin.HERE));
-        names.delete(path("/open/x"), DeleteOptions.DEFAULT);
-        names.rename(path("/open/new"), path("/fixed/new"), Origin.HERE);
-        assertThat(names.find(path("/fixed/new"))).as("it was the only remaining link").isPresent();
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/open/new"), path("/fixed/new"), Origin.LOCAL));
+        namespace.delete(path("/open/x"), DeleteOptions.DEFAULT);
+        namespace.rename(path("/open/new"), path("/fixed/new"), Origin.LOCAL);
+        assertThat(namespace.find(path("/fixed/new"))).as("it was the only remaining link").isPresent();
     }
 
     /** The other link predates the rule, so it cannot be rejected. */
     @Test
-    void aFileThatIsWriteOnceUnderOneNameCannotBeChangedByAnother() throws Exception {
+    void wormFileCannotBeModifiedThroughOtherLink() throws Exception {
         create("/fixed/x", 0600);
         link("/fixed/x", "/open/x");
         rules = PathRules.parse("""
@@ -383,50 +383,50 @@ class NamespaceTest {
                 {"locationPrefix": "/tmp/", "ttl": "1m"}]}""");
         change("/open/x", file -> file.setQuota(1));
         change("/fixed/x", file -> file.getAttributesBuilder().setFileMode(0400));
-        Entry fixed = names.find(path("/fixed/x")).orElseThrow();
+        Entry fixed = namespace.find(path("/fixed/x")).orElseThrow();
 
         FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        refused(Reason.WRITE_ONCE, () -> names.append(path("/open/x"), List.of(chunk), WriteOptions.DEFAULT));
-        refused(Reason.WRITE_ONCE, () -> change("/open/x", file -> file.getAttributesBuilder().setFileMode(0600)));
-        refused(Reason.WRITE_ONCE, () -> change("/open/x", file -> file.setHardLinkCounter(1)));
-        names.rename(path("/open/x"), path("/tmp/x"), Origin.HERE);
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.append(path("/open/x"), List.of(chunk), WriteOptions.DEFAULT));
+        assertRejected(Reason.WRITE_ONCE, () -> change("/open/x", file -> file.getAttributesBuilder().setFileMode(0600)));
+        assertRejected(Reason.WRITE_ONCE, () -> change("/open/x", file -> file.setHardLinkCounter(1)));
+        namespace.rename(path("/open/x"), path("/tmp/x"), Origin.LOCAL);
         link("/tmp/x", "/tmp/third");
         change("/tmp/x", file -> file.setWormEnforcedAtTsNs(0));
-        names.delete(path("/tmp"), DeleteOptions.DEFAULT.recursively());
+        namespace.delete(path("/tmp"), DeleteOptions.DEFAULT.recursively());
         // Mimics a restore from a metadata backup.
-        refused(Reason.WRITE_ONCE, () -> names.create(path("/open/x"), fixed.toBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT));
-        assertThat(names.find(path("/fixed/x")).orElseThrow().toBuilder().setHardLinkCounter(2).build()).isEqualTo(fixed);
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.create(path("/open/x"), fixed.toBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT));
+        assertThat(namespace.find(path("/fixed/x")).orElseThrow().toBuilder().setHardLinkCounter(2).build()).isEqualTo(fixed);
     }
 
     /** The rules match the directory's contents, not its own path. */
     @Test
-    void aDirectoryCannotTakeFilesToWhereTheyWouldBeRefused() throws Exception {
+    void directoryRenameEnforcesRulesOnContents() throws Exception {
         create("/dir/sub/x", 0600);
         link("/dir/sub/x", "/open/x");
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/closed/sub/\", \"readOnly\": true},"
                 + " {\"locationPrefix\": \"/fixed/\", \"worm\": true}]}");
-        refused(Reason.READ_ONLY, () -> names.rename(path("/dir"), path("/closed"), Origin.HERE));
-        refused(Reason.WRITE_ONCE, () -> names.rename(path("/dir"), path("/fixed/dir"), Origin.HERE));
+        assertRejected(Reason.READ_ONLY, () -> namespace.rename(path("/dir"), path("/closed"), Origin.LOCAL));
+        assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/dir"), path("/fixed/dir"), Origin.LOCAL));
         change("/open/x", file -> file.setQuota(1));
-        names.delete(path("/open/x"), DeleteOptions.DEFAULT);
-        names.rename(path("/dir"), path("/fixed/dir"), Origin.HERE);
-        refused(Reason.WRITE_ONCE, () -> change("/fixed/dir/sub/x", file -> file.setQuota(2)));
+        namespace.delete(path("/open/x"), DeleteOptions.DEFAULT);
+        namespace.rename(path("/dir"), path("/fixed/dir"), Origin.LOCAL);
+        assertRejected(Reason.WRITE_ONCE, () -> change("/fixed/dir/sub/x", file -> file.setQuota(2)));
     }
 
     /** Regression test: the file expired after a minute under all of its links. */
     @Test
-    void aNameWhereFilesExpireDoesNotEndAFileThatHasOthers() throws Exception {
+    void linkInTtlPathDoesNotExpireFile() throws Exception {
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/tmp/\", \"ttl\": \"1m\"}]}");
         create("/open/x", 0600);
         link("/open/x", "/tmp/x");
         assertThat(ttlOf("/open/x")).isZero();
-        names.rename(path("/tmp/x"), path("/open/y"), Origin.HERE);
-        names.rename(path("/open/y"), path("/tmp/y"), Origin.HERE);
+        namespace.rename(path("/tmp/x"), path("/open/y"), Origin.LOCAL);
+        namespace.rename(path("/open/y"), path("/tmp/y"), Origin.LOCAL);
         assertThat(ttlOf("/open/x")).isZero();
     }
 
     private void change(String file, Consumer<Entry.Builder> edit) throws Exception {
-        names.edit(path(file), current -> {
+        namespace.edit(path(file), current -> {
             Entry.Builder changed = current.orElseThrow().toBuilder();
             edit.accept(changed);
             return changed.build();
@@ -435,7 +435,7 @@ class NamespaceTest {
 
     /** Creates a hard link, as mounts and SFTP do. */
     private void link(String file, String other) throws Exception {
-        names.change(List.of(), changes -> {
+        namespace.change(List.of(), changes -> {
             Entry known = changes.find(path(file)).orElseThrow();
             Entry linked = known.toBuilder().setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1"))
                     .setHardLinkCounter(Math.max(1, known.getHardLinkCounter()) + 1).build();
@@ -445,13 +445,13 @@ class NamespaceTest {
     }
 
     private int ttlOf(String file) throws IOException {
-        return names.find(path(file)).orElseThrow().getAttributes().getTtlSec();
+        return namespace.find(path(file)).orElseThrow().getAttributes().getTtlSec();
     }
 
     /** Regression test: the object itself was protected, but any of its ancestor directories could be deleted. */
     @Test
-    void whatHoldsALockedObjectStays() throws Throwable {
-        names.create(path("/buckets/safe"), Entry.newBuilder().setIsDirectory(true)
+    void protectsAncestorsOfLockedObject() throws Throwable {
+        namespace.create(path("/buckets/safe"), Entry.newBuilder().setIsDirectory(true)
                 .putExtended("Seaweed-X-Amz-Object-Lock-Enabled", ByteString.copyFromUtf8("true")).build(), WriteOptions.DEFAULT);
         String mode = "Seaweed-X-Amz-Object-Lock-Mode";
         String until = "Seaweed-X-Amz-Retention-Until-Date";
@@ -462,38 +462,38 @@ class NamespaceTest {
         for (Map<String, String> lock : locks) {
             Entry.Builder locked = Entry.newBuilder().addChunks(FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1));
             lock.forEach((key, value) -> locked.putExtended(key, ByteString.copyFromUtf8(value)));
-            names.create(path(object), locked.build(), WriteOptions.DEFAULT);
+            namespace.create(path(object), locked.build(), WriteOptions.DEFAULT);
             for (String each : List.of(object, "/buckets/safe/dir/x.versions", "/buckets/safe/dir", "/buckets/safe", "/buckets")) {
-                refused(Reason.WRITE_ONCE, () -> names.delete(path(each), DeleteOptions.DEFAULT.recursively()));
+                assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path(each), DeleteOptions.DEFAULT.recursively()));
             }
-            refused(Reason.WRITE_ONCE, () -> names.rename(path("/buckets/safe/dir"), path("/buckets/safe/other"), Origin.HERE));
+            assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/buckets/safe/dir"), path("/buckets/safe/other"), Origin.LOCAL));
             // The gateway decides who may bypass the lock, and only in governance mode.
             Namespace.Transactional<Boolean> deletion = changes -> {
                 changes.delete(path(object), DeleteOptions.DEFAULT);
                 return true;
             };
-            refused(Reason.WRITE_ONCE, () -> names.change(List.of(path(object)), deletion));
-            ThrowingCallable gateway = () -> names.changeObjects(List.of(path(object)), deletion);
+            assertRejected(Reason.WRITE_ONCE, () -> namespace.change(List.of(path(object)), deletion));
+            ThrowingCallable gateway = () -> namespace.changeObjects(List.of(path(object)), deletion);
             if (lock.containsValue("GOVERNANCE")) gateway.call();
-            else refused(Reason.WRITE_ONCE, gateway);
-            names.edit(path(object), current -> Entry.getDefaultInstance(), WriteOptions.DEFAULT.withSameContent());
+            else assertRejected(Reason.WRITE_ONCE, gateway);
+            namespace.edit(path(object), current -> Entry.getDefaultInstance(), WriteOptions.DEFAULT.withSameContent());
         }
-        names.delete(path("/buckets/safe"), DeleteOptions.DEFAULT.recursively());
+        namespace.delete(path("/buckets/safe"), DeleteOptions.DEFAULT.recursively());
     }
 
     /**
      * Regression test: a path rule may use the same collection as a bucket, and its files were deleted with the bucket.
      */
     @Test
-    void aCollectionWithOtherFilesOutlivesItsBucket() throws Exception {
+    void sharedCollectionOutlivesBucket() throws Exception {
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/logs/", "collection": "ruled"}]}""");
         data.files.put("used", 2L);
         FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
         for (String bucket : List.of("ruled", "used", "usual", "own", "others")) {
             data.hasOthers = bucket.equals("others");
-            names.create(path("/buckets/" + bucket + "/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
-            names.delete(path("/buckets/" + bucket), DeleteOptions.DEFAULT.recursively());
+            namespace.create(path("/buckets/" + bucket + "/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
+            namespace.delete(path("/buckets/" + bucket), DeleteOptions.DEFAULT.recursively());
         }
         List<DataDeletion> deleted = new ArrayList<>();
         store.read(Journal.DELETIONS, 0, record -> deleted.add(parse(record)));
@@ -502,18 +502,18 @@ class NamespaceTest {
     }
 
     /** Copies no data, but records the requested TTL of each copy. */
-    private static final class KnownData implements StoredData {
+    private static final class FakeStoredData implements StoredData {
         final Map<String, Long> files = new HashMap<>();
         final List<Ttl> copies = new ArrayList<>();
         boolean hasOthers;
 
         @Override
-        public boolean isUsual(String collection) {
+        public boolean isDefaultCollection(String collection) {
             return collection.equals("usual");
         }
 
         @Override
-        public boolean isOnlyOfThisFiler() {
+        public boolean isSoleNamespace() {
             return !hasOthers;
         }
 
@@ -536,7 +536,7 @@ class NamespaceTest {
     /** Regression test: an overwritten file kept its entry forever but lost its data after the rule's TTL. */
     @Test
     void noEntryOutlivesItsData() throws Exception {
-        names.create(path("/buckets/kept"), Entry.newBuilder().setIsDirectory(true)
+        namespace.create(path("/buckets/kept"), Entry.newBuilder().setIsDirectory(true)
                 .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled")).build(), WriteOptions.DEFAULT);
         List<String> old = List.of("/old", "/buckets/one/old", "/buckets/kept/old");
         for (String file : old) create(file, 0600);
@@ -546,9 +546,9 @@ class NamespaceTest {
         for (int i = 0; i < 2; i++) all.addAll(List.of("/new", "/buckets/one/new", "/buckets/kept/new"));
         for (int i = 0; i < all.size(); i++) {
             EntryPath path = path(all.get(i));
-            Ttl data = names.dataTtl(path);
+            Ttl data = namespace.dataTtl(path);
             FileChunk chunk = FileChunk.newBuilder().setFileId("3,0" + (i + 1) + "637037d6").setSize(1).build();
-            Entry file = names.create(path, file(path.name(), 0600, FuseAttributes.newBuilder()).toBuilder().addChunks(chunk).build(),
+            Entry file = namespace.create(path, file(path.name(), 0600, FuseAttributes.newBuilder()).toBuilder().addChunks(chunk).build(),
                     WriteOptions.DEFAULT).entry();
             int kept = file.getAttributes().getTtlSec();
             assertThat(data.isNone() || kept > 0 && kept <= data.duration().toSeconds())
@@ -557,9 +557,9 @@ class NamespaceTest {
             assertThat(kept).as("%s", path).isEqualTo(expires ? 180 : 0);
         }
         FileChunk early = FileChunk.newBuilder().setFileId("3,a1637037d6").setSize(1).setModifiedTsNs((NOW - 100) * 1_000_000_000).build();
-        Entry slow = names.create(path("/slow"), Entry.newBuilder().addChunks(early).build(), WriteOptions.DEFAULT).entry();
+        Entry slow = namespace.create(path("/slow"), Entry.newBuilder().addChunks(early).build(), WriteOptions.DEFAULT).entry();
         assertThat(slow.getAttributes().getTtlSec()).as("its first chunk is 100 s old").isEqualTo(80);
-        Entry copied = names.create(path("/copied"), slow.toBuilder()
+        Entry copied = namespace.create(path("/copied"), slow.toBuilder()
                 .setAttributes(FuseAttributes.newBuilder().setCrtime(NOW - 100)).build(), WriteOptions.DEFAULT).entry();
         assertThat(copied.getAttributes().getTtlSec()).as("its timestamps come from another cluster").isEqualTo(180);
     }
@@ -569,13 +569,13 @@ class NamespaceTest {
         for (int i = 0; i < 3000; i++) create("/d/%04d".formatted(i), 0600);
         List<String> seen = list("/d");
         assertThat(seen).hasSize(3000).isSorted().doesNotHaveDuplicates();
-        names.rename(path("/d"), path("/e"), Origin.HERE);
+        namespace.rename(path("/d"), path("/e"), Origin.LOCAL);
         Await.until("events for all files are published", Duration.ofSeconds(60), () -> events().size() == 3001 + 1 + 3000);
         assertThat(events().getLast()).isEqualTo("/d/2999>/e/2999");
     }
 
     private void create(String path, int mode) throws NamespaceException, IOException {
-        names.create(path(path), file(path(path).name(), mode, FuseAttributes.newBuilder()), WriteOptions.DEFAULT);
+        namespace.create(path(path), file(path(path).name(), mode, FuseAttributes.newBuilder()), WriteOptions.DEFAULT);
     }
 
     private static Entry file(String name, int mode, FuseAttributes.Builder attributes) {
@@ -588,7 +588,7 @@ class NamespaceTest {
 
     private List<String> list(String directory) throws IOException {
         List<String> seen = new ArrayList<>();
-        names.list(path(directory), NameRange.ALL, entry -> seen.add(entry.getName()));
+        namespace.list(path(directory), NameRange.ALL, entry -> seen.add(entry.getName()));
         return seen;
     }
 
@@ -613,9 +613,9 @@ class NamespaceTest {
         return old.equals(now) ? "=" + now : old + ">" + now;
     }
 
-    private static void refused(Reason reason, ThrowingCallable call) {
+    private static void assertRejected(Reason reason, ThrowingCallable call) {
         assertThatThrownBy(call).isInstanceOfSatisfying(NamespaceException.class,
-                refusal -> assertThat(refusal.reason()).isEqualTo(reason));
+                rejection -> assertThat(rejection.reason()).isEqualTo(reason));
     }
 
     private static EntryPath path(String text) {

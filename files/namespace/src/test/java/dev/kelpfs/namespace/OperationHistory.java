@@ -43,29 +43,29 @@ final class OperationHistory {
      * @param called when the operation was invoked
      * @param returned when it returned
      */
-    record Call(Operation operation, String answer, long called, long answered) {}
+    record Call(Operation operation, String result, long called, long returned) {}
 
-    private record Tried(BitSet done, Map<String, Integer> files) {}
+    private record SearchState(BitSet done, Map<String, Integer> files) {}
 
-    static boolean hasOrder(List<Call> history) {
-        return hasOrder(history, new BitSet(), Map.of(), new HashSet<>());
+    static boolean isLinearizable(List<Call> history) {
+        return isLinearizable(history, new BitSet(), Map.of(), new HashSet<>());
     }
 
-    private static boolean hasOrder(List<Call> history, BitSet done, Map<String, Integer> files, Set<Tried> tried) {
+    private static boolean isLinearizable(List<Call> history, BitSet done, Map<String, Integer> files, Set<SearchState> visited) {
         if (done.cardinality() == history.size()) return true;
-        if (!tried.add(new Tried((BitSet) done.clone(), files))) return false;
+        if (!visited.add(new SearchState((BitSet) done.clone(), files))) return false;
         // An operation can come next only if no remaining operation returned before it was invoked.
-        long firstAnswer = Long.MAX_VALUE;
+        long earliestReturn = Long.MAX_VALUE;
         for (int i = done.nextClearBit(0); i < history.size(); i = done.nextClearBit(i + 1)) {
-            firstAnswer = Math.min(firstAnswer, history.get(i).answered);
+            earliestReturn = Math.min(earliestReturn, history.get(i).returned);
         }
         for (int i = done.nextClearBit(0); i < history.size(); i = done.nextClearBit(i + 1)) {
             Call call = history.get(i);
-            if (call.called > firstAnswer) continue;
+            if (call.called > earliestReturn) continue;
             Map<String, Integer> after = new TreeMap<>(files);
-            if (!apply(call.operation, after).equals(call.answer)) continue;
+            if (!apply(call.operation, after).equals(call.result)) continue;
             done.set(i);
-            if (hasOrder(history, done, after, tried)) return true;
+            if (isLinearizable(history, done, after, visited)) return true;
             done.clear(i);
         }
         return false;

@@ -19,15 +19,15 @@ import org.junit.jupiter.api.Test;
 class PathLocksTest {
     private static final int WRITERS = 8;
 
-    private final PathLocks locks = new PathLocks(Await.LONGEST);
+    private final PathLocks locks = new PathLocks(Await.MAX_TIMEOUT);
     private final Queue<Thread> writers = new ConcurrentLinkedQueue<>();
-    private final CyclicBarrier allMissIt = new CyclicBarrier(WRITERS);
+    private final CyclicBarrier allSeeMissingDirectory = new CyclicBarrier(WRITERS);
     private final CyclicBarrier allOthersWrite = new CyclicBarrier(WRITERS - 1);
     private final AtomicBoolean exists = new AtomicBoolean();
 
     /** One writer creates the directory. When the others retry, they no longer need its lock. */
     @Test
-    void firstWritesIntoADirectoryWaitForItsMakerButNotForEachOther() throws Exception {
+    void firstWritersWaitForDirectoryCreatorButNotEachOther() throws Exception {
         List<Future<EntryPath>> written = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(WRITERS)) {
             for (int i = 0; i < WRITERS; i++) {
@@ -43,17 +43,17 @@ class PathLocksTest {
         Thread writer = Thread.currentThread();
         if (!writers.contains(writer)) {
             writers.add(writer);
-            pass(allMissIt);
+            awaitBarrier(allSeeMissingDirectory);
             held.require(file.parent());
         }
         if (exists.get()) {
             // Passes only if all the other writers are in here concurrently.
-            pass(allOthersWrite);
+            awaitBarrier(allOthersWrite);
             return file;
         }
         held.require(file.parent());
         try {
-            Await.until("the other writers are blocked", Await.LONGEST,
+            Await.until("the other writers are blocked", Await.MAX_TIMEOUT,
                     () -> writers.stream().allMatch(each -> each == writer || each.getState() == Thread.State.TIMED_WAITING));
         } catch (InterruptedException stopped) {
             throw new IllegalStateException(stopped);
@@ -62,11 +62,11 @@ class PathLocksTest {
         return file;
     }
 
-    private static void pass(CyclicBarrier barrier) {
+    private static void awaitBarrier(CyclicBarrier barrier) {
         try {
             barrier.await(60, TimeUnit.SECONDS);
-        } catch (Exception alone) {
-            throw new IllegalStateException("the other writers are blocked on a lock", alone);
+        } catch (Exception failure) {
+            throw new IllegalStateException("the other writers are blocked on a lock", failure);
         }
     }
 }

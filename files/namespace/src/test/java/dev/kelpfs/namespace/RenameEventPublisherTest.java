@@ -29,11 +29,11 @@ class RenameEventPublisherTest {
     /** A store that can fail the next write without revealing whether it was applied. */
     private static final class SilentStore extends MemoryStore {
         private boolean isSilent;
-        private boolean makesIt;
+        private boolean appliesWrite;
 
         @Override
         public synchronized void apply(List<StoreChange> changes) throws IOException {
-            if (!isSilent || makesIt) super.apply(changes);
+            if (!isSilent || appliesWrite) super.apply(changes);
             if (!isSilent) return;
             isSilent = false;
             throw new IOException("no response");
@@ -43,20 +43,20 @@ class RenameEventPublisherTest {
     private final SilentStore store = new SilentStore();
     private final SteppedThreads background = new SteppedThreads(new Random(1));
     private ChangeLog log;
-    private Namespace names;
+    private Namespace namespace;
 
     @BeforeEach
     void open() throws Exception {
         log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         log.recordVersions();
-        names = Namespace.open(
+        namespace = Namespace.open(
                 store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE, background);
-        names.create(OLD_FILE, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+        namespace.create(OLD_FILE, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
     }
 
     @AfterEach
     void close() {
-        names.close();
+        namespace.close();
     }
 
     /**
@@ -64,9 +64,9 @@ class RenameEventPublisherTest {
      * lost the rename.
      */
     @Test
-    void theContentsOfARenamedDirectoryHaveItsVersionUntilTheyHaveTheirOwn() throws Exception {
+    void contentsInheritRenameVersionUntilPublished() throws Exception {
         EntryVersion before = log.version(OLD_FILE);
-        names.rename(OLD, NEW, Origin.HERE);
+        namespace.rename(OLD, NEW, Origin.LOCAL);
         EntryVersion renamed = log.version(NEW);
         assertThat(renamed).isGreaterThan(before);
         assertThat(log.version(OLD_FILE)).isEqualTo(renamed);
@@ -79,23 +79,23 @@ class RenameEventPublisherTest {
     }
 
     @Test
-    void aRenameIsCompletedThatTheStoreMadeWithoutSayingSo() throws Exception {
-        renameWithoutAnswer(true);
-        assertThat(names.find(NEW_FILE)).isPresent();
+    void completesAppliedRenameAfterLostResponse() throws Exception {
+        renameWithLostResponse(true);
+        assertThat(namespace.find(NEW_FILE)).isPresent();
         assertThat(changed()).endsWith("old>new", "file>file");
     }
 
     @Test
-    void aRenameThatTheStoreDidNotMakeLeavesNothingOpen() throws Exception {
-        renameWithoutAnswer(false);
-        assertThat(names.find(OLD_FILE)).isPresent();
+    void unappliedRenameLeavesNoPendingMove() throws Exception {
+        renameWithLostResponse(false);
+        assertThat(namespace.find(OLD_FILE)).isPresent();
         assertThat(changed()).endsWith(">file");
     }
 
-    private void renameWithoutAnswer(boolean isMade) {
+    private void renameWithLostResponse(boolean isApplied) {
         store.isSilent = true;
-        store.makesIt = isMade;
-        assertThatThrownBy(() -> names.rename(OLD, NEW, Origin.HERE)).hasMessageContaining("no response");
+        store.appliesWrite = isApplied;
+        assertThatThrownBy(() -> namespace.rename(OLD, NEW, Origin.LOCAL)).hasMessageContaining("no response");
         assertThatThrownBy(() -> log.version(OLD_FILE)).hasMessageContaining("has not confirmed the outcome of a directory rename");
         background.runAll();
         assertThat(log.moves().isAny()).isFalse();

@@ -28,7 +28,7 @@ final class TreeModel {
     boolean create(EntryPath path, Node node) {
         Node old = nodes.get(path);
         if (old != null && old.isDirectory != node.isDirectory) return false;
-        makeParents(path);
+        createParents(path);
         nodes.put(path, node);
         return true;
     }
@@ -36,7 +36,7 @@ final class TreeModel {
     boolean append(EntryPath path, long chunk) {
         Node old = nodes.get(path);
         if (old != null && old.isDirectory) return false;
-        makeParents(path);
+        createParents(path);
         List<Long> before = old == null ? List.of() : old.data;
         nodes.put(path, new Node(false, java.util.stream.Stream.concat(before.stream(), java.util.stream.Stream.of(chunk)).toList()));
         return true;
@@ -56,7 +56,7 @@ final class TreeModel {
         if (from.equals(to)) return true;
         Node target = nodes.get(to);
         if (target != null && (target.isDirectory != source.isDirectory || !below(to).isEmpty())) return false;
-        makeParents(to);
+        createParents(to);
         Map<EntryPath, Node> moved = new TreeMap<>();
         for (EntryPath path : below(from)) moved.put(path.moved(from, to), Optional.ofNullable(nodes.remove(path)).orElseThrow());
         nodes.remove(from);
@@ -74,7 +74,7 @@ final class TreeModel {
         return below;
     }
 
-    private void makeParents(EntryPath path) {
+    private void createParents(EntryPath path) {
         for (EntryPath parent = path.parent(); !parent.isRoot(); parent = parent.parent()) {
             nodes.merge(parent, new Node(true, List.of()), (old, missing) -> new Node(true, old.data));
         }

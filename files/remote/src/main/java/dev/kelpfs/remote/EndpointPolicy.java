@@ -84,15 +84,15 @@ public enum EndpointPolicy {
         boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
         if (host == null || !isHttp) throw new IOException("endpoint must look like https://host:port, got " + endpoint);
         if (this == ANY) return;
-        requireExpected(endpoint, host, remedy);
+        requireAllowed(endpoint, host, remedy);
         // From now on the host cannot resolve to a disallowed address. Recheck any address that was cached before.
         StorageHosts.add(host);
-        requireExpected(endpoint, host, remedy);
+        requireAllowed(endpoint, host, remedy);
     }
 
-    private static void requireExpected(URI endpoint, String host, String remedy) throws IOException {
+    private static void requireAllowed(URI endpoint, String host, String remedy) throws IOException {
         for (InetAddress address : resolve(host)) {
-            if (isExpected(address)) continue;
+            if (isAllowed(address)) continue;
             throw new IOException("endpoint " + endpoint + " is in a disallowed network; " + remedy);
         }
     }
@@ -106,7 +106,7 @@ public enum EndpointPolicy {
     }
 
     /** Returns whether a storage may use this address. */
-    static boolean isExpected(InetAddress address) {
+    static boolean isAllowed(InetAddress address) {
         byte[] bytes = address.getAddress();
         return PRIVATE.stream().anyMatch(network -> network.contains(bytes)) || !isSpecial(bytes);
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * same way, which would make one corrupt file look like an outage of the whole storage.
  */
 public final class ObjectUpload {
-    private final AtomicReference<IOException> unreadable = new AtomicReference<>();
+    private final AtomicReference<IOException> readFailure = new AtomicReference<>();
 
     private ObjectUpload() {}
 
@@ -26,26 +26,26 @@ public final class ObjectUpload {
         try {
             return storage.put(bucket, key, (offset, length) -> upload.open(content, offset, length), bytes, mime);
         } catch (IOException failed) {
-            IOException reason = upload.unreadable.get();
+            IOException reason = upload.readFailure.get();
             throw reason == null ? failed : reason;
         }
     }
 
     private InputStream open(RemoteStorage.Content content, long offset, long length) throws IOException {
         // The client may be retrying, so clear any earlier error.
-        unreadable.set(null);
+        readFailure.set(null);
         try {
-            return new Watched(content.open(offset, length));
+            return new ErrorTrackingStream(content.open(offset, length));
         } catch (IOException failed) {
-            unreadable.set(failed);
+            readFailure.set(failed);
             throw failed;
         }
     }
 
-    private final class Watched extends FilterInputStream {
+    private final class ErrorTrackingStream extends FilterInputStream {
         private volatile boolean isClosed;
 
-        Watched(InputStream content) {
+        ErrorTrackingStream(InputStream content) {
             super(content);
         }
 
@@ -54,7 +54,7 @@ public final class ObjectUpload {
             try {
                 return super.read();
             } catch (IOException failed) {
-                throw noted(failed);
+                throw recordFailure(failed);
             }
         }
 
@@ -63,7 +63,7 @@ public final class ObjectUpload {
             try {
                 return super.read(bytes, from, count);
             } catch (IOException failed) {
-                throw noted(failed);
+                throw recordFailure(failed);
             }
         }
 
@@ -71,8 +71,8 @@ public final class ObjectUpload {
          * Records a read failure, unless the stream is closed. A client that has lost its connection may close the
          * content mid-read.
          */
-        private IOException noted(IOException failed) {
-            if (!isClosed) unreadable.set(failed);
+        private IOException recordFailure(IOException failed) {
+            if (!isClosed) readFailure.set(failed);
             return failed;
         }
 

@@ -105,7 +105,7 @@ public final class RemoteMounts {
      * Returns whether a file has local changes that have not been written back to its object. Users can set a file's
      * time, even to an earlier one, so the time its data was stored is checked too.
      */
-    public static boolean isChangedHere(Entry file) {
+    public static boolean hasLocalChanges(Entry file) {
         RemoteEntry known = file.getRemoteEntry();
         return !file.hasRemoteEntry() || file.getAttributes().getMtime() > known.getRemoteMtime()
                 || file.getChunksList().stream().anyMatch(chunk -> chunk.getModifiedTsNs() > known.getLastLocalSyncTsNs());

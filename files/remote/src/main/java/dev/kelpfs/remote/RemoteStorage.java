@@ -26,7 +26,7 @@ public interface RemoteStorage extends AutoCloseable {
     List<String> buckets() throws IOException;
 
     /** Creates a bucket. Does nothing if it already exists and belongs to the same account. */
-    void makeBucket(String name) throws IOException;
+    void createBucket(String name) throws IOException;
 
     /** Returns whether a bucket has no objects. */
     boolean isEmpty(String bucket) throws IOException;

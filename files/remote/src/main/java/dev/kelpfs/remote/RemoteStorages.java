@@ -25,7 +25,7 @@ public final class RemoteStorages {
         if (!TYPES.contains(type)) {
             throw new IOException("remote storage " + definition.getName() + " has unsupported type " + definition.getType() + "; this release supports s3, S3-compatible providers, azure and gcs");
         }
-        return DriverLibraries.find(StorageProvider.class, provider -> provider.opens(type), "remote storage of type " + type)
+        return DriverLibraries.find(StorageProvider.class, provider -> provider.supports(type), "remote storage of type " + type)
                 .open(definition, endpoints);
     }
 

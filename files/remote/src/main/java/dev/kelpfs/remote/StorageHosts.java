@@ -20,19 +20,19 @@ import java.util.stream.Stream;
  */
 public final class StorageHosts extends InetAddressResolverProvider {
     /** The least recently checked hosts are evicted, which is safe because every request is preceded by a check. */
-    private static final int MOST_NAMES = 10_000;
-    private static final Set<String> NAMES = Collections.newSetFromMap(Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+    private static final int MAX_HOSTS = 10_000;
+    private static final Set<String> HOSTS = Collections.newSetFromMap(Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > MOST_NAMES;
+            return size() > MAX_HOSTS;
         }
     }));
 
     /** Registers a host, so that from now on it resolves only to allowed addresses or not at all. */
     static void add(String host) {
-        NAMES.add(host.toLowerCase(Locale.ROOT));
+        HOSTS.add(host.toLowerCase(Locale.ROOT));
     }
 
     @Override
@@ -49,9 +49,9 @@ public final class StorageHosts extends InetAddressResolverProvider {
         return new InetAddressResolver() {
             @Override
             public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
-                if (!NAMES.contains(host.toLowerCase(Locale.ROOT))) return system.lookupByName(host, policy);
+                if (!HOSTS.contains(host.toLowerCase(Locale.ROOT))) return system.lookupByName(host, policy);
                 List<InetAddress> found = system.lookupByName(host, policy).toList();
-                if (found.stream().allMatch(EndpointPolicy::isExpected)) return found.stream();
+                if (found.stream().allMatch(EndpointPolicy::isAllowed)) return found.stream();
                 throw new UnknownHostException(
                         "remote storage host " + host + " now resolves to an address in a disallowed network");
             }

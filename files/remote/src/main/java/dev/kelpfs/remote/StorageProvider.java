@@ -9,7 +9,7 @@ import java.io.IOException;
  */
 public interface StorageProvider {
     /** Returns whether this provider handles the given storage type, such as {@code azure}. */
-    boolean opens(String type);
+    boolean supports(String type);
 
     /** Opens a storage of a supported type; see {@link RemoteStorages#open}. */
     RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException;

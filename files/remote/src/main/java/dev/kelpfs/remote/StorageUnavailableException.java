@@ -9,7 +9,7 @@ import java.io.IOException;
 public final class StorageUnavailableException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean isRefusal;
+    private final boolean isRejection;
 
     /** Creates the exception for an unresponsive or overloaded storage. */
     public StorageUnavailableException(String message, Throwable cause) {
@@ -22,13 +22,13 @@ public final class StorageUnavailableException extends IOException {
      * @param isRejection whether the storage responded and will keep rejecting requests until an operator changes a key
      *     or creates a bucket
      */
-    public StorageUnavailableException(String message, Throwable cause, boolean isRefusal) {
+    public StorageUnavailableException(String message, Throwable cause, boolean isRejection) {
         super(message, cause);
-        this.isRefusal = isRefusal;
+        this.isRejection = isRejection;
     }
 
     /** Returns whether operator action is required, because waiting will not help. */
-    public boolean isRefusal() {
-        return isRefusal;
+    public boolean isRejection() {
+        return isRejection;
     }
 }

@@ -22,21 +22,21 @@ class RemoteMountsTest {
             .build());
 
     @Test
-    void theLowestMountCounts() {
+    void deepestMountWins() {
         assertThat(mounts.locate("/buckets/x/a/f")).contains(new Location("c1", "b", "a/f"));
         assertThat(mounts.locate("/buckets/x/deep/f")).contains(new Location("c2", "d", "p/q/f"));
         assertThat(mounts.locate("/buckets/xy/f")).isEmpty();
     }
 
     @Test
-    void aRenamedFileKeepsItsObject() {
+    void renamedFileKeepsRemoteObject() {
         Entry file = Entry.newBuilder().setRemoteEntry(RemoteEntry.newBuilder().setStorageName("c1"))
                 .putExtended(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8("b/old/name")).build();
         assertThat(mounts.locate("/elsewhere/f", file)).contains(new Location("c1", "b", "old/name"));
     }
 
     @Test
-    void networksWithoutStoragesNeedToBeAllowed() {
+    void untrustedNetworksRequireOptIn() {
         for (String endpoint : List.of("http://169.254.169.254/latest", "http://0.0.0.0", "http://192.0.0.8", "http://198.18.0.1",
                 "http://240.0.0.1", "http://[fe80::1]",
                 "http://[64:ff9b::a00:1]", "http://[2002:a00:1::1]", "http://[2001:db8::1]")) {
@@ -53,7 +53,7 @@ class RemoteMountsTest {
     }
 
     @Test
-    void otherProvidersAreRefusedByName() {
+    void rejectsUnsupportedProvider() {
         assertThatThrownBy(() -> RemoteStorages.open(RemoteConf.newBuilder().setName("g").setType("hdfs").build(), EndpointPolicy.ANY))
                 .hasMessageContaining("hdfs");
     }

@@ -31,20 +31,20 @@ class StorageHostsTest {
     };
 
     @Test
-    void aStorageCannotMoveToAnUnexpectedNetwork() throws UnknownHostException {
-        InetAddressResolver names = StorageHosts.checked(system);
+    void blocksDnsRebindingToDisallowedNetwork() throws UnknownHostException {
+        InetAddressResolver resolver = StorageHosts.checked(system);
         StorageHosts.add("Storage.example");
-        assertThat(names.lookupByName("storage.EXAMPLE", ANY)).containsExactly(InetAddress.getByName("93.184.216.34"));
+        assertThat(resolver.lookupByName("storage.EXAMPLE", ANY)).containsExactly(InetAddress.getByName("93.184.216.34"));
 
         address = "198.18.0.1";
-        assertThatThrownBy(() -> names.lookupByName("storage.example", ANY))
+        assertThatThrownBy(() -> resolver.lookupByName("storage.example", ANY))
                 .isInstanceOf(UnknownHostException.class).hasMessageContainingAll("storage.example", "disallowed network");
-        assertThat(names.lookupByName("master.example", ANY)).as("a cluster server").hasSize(1);
-        assertThat(names.lookupByAddress(new byte[4])).isEqualTo("found");
+        assertThat(resolver.lookupByName("master.example", ANY)).as("a cluster server").hasSize(1);
+        assertThat(resolver.lookupByAddress(new byte[4])).isEqualTo("found");
     }
 
     @Test
-    void javaAsksItForEveryName() {
+    void isRegisteredAsResolverProvider() {
         assertThat(ServiceLoader.load(InetAddressResolverProvider.class)).singleElement().isInstanceOf(StorageHosts.class);
     }
 }

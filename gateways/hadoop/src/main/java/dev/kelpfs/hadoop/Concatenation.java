@@ -49,7 +49,7 @@ final class Concatenation {
             if (!directory(path).equals(directory(target))) throw new IOException(path + " is not in the same directory as " + target);
         }
         Concatenation concatenation = new Concatenation(edits, client, target);
-        for (String path : all) edits.keepInChunks(path);
+        for (String path : all) edits.convertToChunks(path);
         for (String path : sources) concatenation.parts.add(concatenation.part(path, edits.edit(path, same -> same)));
         concatenation.commit(all);
     }
@@ -66,17 +66,17 @@ final class Concatenation {
 
     private void commit(Set<String> paths) throws IOException {
         client.conditionally().transact(paths, changes -> {
-            Entry whole = closed(FileEdits.find(changes, target), target);
-            Entry.Builder longer = whole.toBuilder();
-            long end = EntryContent.size(whole);
+            Entry targetFile = closed(FileEdits.find(changes, target), target);
+            Entry.Builder extended = targetFile.toBuilder();
+            long end = EntryContent.size(targetFile);
             for (Part part : parts) {
                 Entry now = closed(FileEdits.find(changes, part.path), part.path);
                 if (!now.equals(part.file)) throw new IOException(part.path + " was modified concurrently; nothing was appended to " + target);
-                requireOwnData(part.path, now, whole);
-                for (FileChunk chunk : part.chunks) longer.addChunks(chunk.toBuilder().setOffset(chunk.getOffset() + end));
+                requireOwnData(part.path, now, targetFile);
+                for (FileChunk chunk : part.chunks) extended.addChunks(chunk.toBuilder().setOffset(chunk.getOffset() + end));
                 end += EntryContent.size(now);
             }
-            changes.put(target, EntryAttributes.resized(longer.build(), end, edits.nowMillis()));
+            changes.put(target, EntryAttributes.resized(extended.build(), end, edits.nowMillis()));
             for (Part part : parts) changes.delete(part.path, true);
             return end;
         });
@@ -85,9 +85,9 @@ final class Concatenation {
     }
 
     /** Checks that the data being taken over cannot later be deleted through another name or by expiry. */
-    private static void requireOwnData(String path, Entry file, Entry whole) throws IOException {
+    private static void requireOwnData(String path, Entry file, Entry targetFile) throws IOException {
         if (!file.getHardLinkId().isEmpty()) throw new IOException(path + " is a hard link, so its data is shared with other names");
-        if (file.getAttributes().getTtlSec() != whole.getAttributes().getTtlSec()) {
+        if (file.getAttributes().getTtlSec() != targetFile.getAttributes().getTtlSec()) {
             throw new IOException(path + " has a different TTL than the target file");
         }
     }

@@ -31,7 +31,7 @@ record ConnectionSettings(ServerAddress filer, String replication, int chunkByte
         String host = uri.getHost() == null ? configuration.get("fs.seaweed.filer.host", "localhost") : uri.getHost();
         int port = uri.getHost() == null ? configuration.getInt("fs.seaweed.filer.port", DEFAULT_PORT)
                 : uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-        int grpcPort = configuration.getInt("fs.seaweed.filer.port.grpc", port + ServerAddress.GRPC_PORT_DISTANCE);
+        int grpcPort = configuration.getInt("fs.seaweed.filer.port.grpc", port + ServerAddress.GRPC_PORT_OFFSET);
         int chunkBytes = configuration.getInt("fs.seaweed.buffer.size", 4 << 20);
         if (chunkBytes < MIN_CHUNK_BYTES || chunkBytes > MAX_CHUNK_BYTES) {
             throw new IOException(

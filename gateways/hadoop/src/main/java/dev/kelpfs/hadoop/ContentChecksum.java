@@ -23,15 +23,15 @@ final class ContentChecksum {
      *
      * @param maxBytes the number of bytes to read; a shorter stream is read to its end
      */
-    static FileChecksum of(InputStream in, long most) throws IOException {
+    static FileChecksum of(InputStream in, long maxBytes) throws IOException {
         CRC32C sum = new CRC32C();
         byte[] buffer = new byte[BUFFER_BYTES];
-        long left = most;
-        while (left > 0) {
-            int count = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+        long remaining = maxBytes;
+        while (remaining > 0) {
+            int count = in.read(buffer, 0, (int) Math.min(remaining, buffer.length));
             if (count < 0) break;
             sum.update(buffer, 0, count);
-            left -= count;
+            remaining -= count;
         }
         return new CompositeCrcFileChecksum((int) sum.getValue(), DataChecksum.Type.CRC32C, BYTES_PER_CRC);
     }

@@ -65,9 +65,9 @@ final class FileEdits {
                     isUnchanged.set(now.equals(current));
                     return isUnchanged.get() ? changed : now;
                 });
-            } catch (FilerException refused) {
-                if (refused.changedNothing()) discardNew(changed, current);
-                throw refused;
+            } catch (FilerException rejected) {
+                if (rejected.changedNothing()) discardNew(changed, current);
+                throw rejected;
             }
             if (isUnchanged.get()) return;
             discardNew(changed, current);
@@ -87,12 +87,12 @@ final class FileEdits {
      * @return the file's entry
      */
     Entry append(String path, ByteString writer) throws IOException {
-        keepInChunks(path);
+        convertToChunks(path);
         return edit(path, current -> EntryAttributes.openedBy(writer, requireFile(current, path)));
     }
 
     /** Converts inline or remote-only content into chunks, which is required before more chunks can be added. */
-    void keepInChunks(String path) throws IOException {
+    void convertToChunks(String path) throws IOException {
         Entry file = filer.readable(path, requireFile(filer.find(path).orElseThrow(() -> missing(path)), path));
         if (file.getContent().isEmpty()) return;
         rewrite(path, current -> current.getContent().isEmpty() ? current : current.toBuilder().clearContent()
@@ -106,25 +106,25 @@ final class FileEdits {
 
     /** Truncates a file. If the new end falls inside a chunk, the remainder of that chunk is stored as a new one. */
     void truncate(String path, long length) throws IOException {
-        keepInChunks(path);
+        convertToChunks(path);
         rewrite(path, file -> {
             long size = EntryContent.size(file);
             if (length < 0 || length > size) {
                 throw new IOException("cannot truncate " + path + " (" + size + " bytes) to " + length + " bytes");
             }
-            Entry.Builder shorter = file.toBuilder().clearChunks().removeExtended(EntryAttributes.WRITER_KEY);
+            Entry.Builder truncated = file.toBuilder().clearChunks().removeExtended(EntryAttributes.WRITER_KEY);
             long start = length;
-            for (FileChunk chunk : listed(file, length)) {
-                if (chunk.getOffset() + chunk.getSize() <= length) shorter.addChunks(chunk);
+            for (FileChunk chunk : expandedChunks(file, length)) {
+                if (chunk.getOffset() + chunk.getSize() <= length) truncated.addChunks(chunk);
                 else start = Math.min(start, chunk.getOffset());
             }
-            shorter.addAllChunks(filer.copy(path, file, start, length, true));
-            return EntryAttributes.resized(shorter.build(), length, nowMillis());
+            truncated.addAllChunks(filer.copy(path, file, start, length, true));
+            return EntryAttributes.resized(truncated.build(), length, nowMillis());
         });
     }
 
     /** Returns a file's chunks, expanding any manifests that contain the new end. */
-    private List<FileChunk> listed(Entry file, long end) throws IOException {
+    private List<FileChunk> expandedChunks(Entry file, long end) throws IOException {
         List<FileChunk> chunks = new ArrayList<>(file.getChunksList());
         for (int i = 0; i < chunks.size(); ) {
             FileChunk chunk = chunks.get(i);

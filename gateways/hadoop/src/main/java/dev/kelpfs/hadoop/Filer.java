@@ -110,8 +110,8 @@ final class Filer {
      *
      * @param after list only names after this one
      */
-    List<Entry> list(String directory, String after, int most) throws IOException {
-        return client.list(directory, after, "", most);
+    List<Entry> list(String directory, String after, int limit) throws IOException {
+        return client.list(directory, after, "", limit);
     }
 
     /**
@@ -146,7 +146,7 @@ final class Filer {
         if (outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND) {
             throw new FileNotFoundException(request.getPath() + " was moved or deleted");
         }
-        if (outcome.getRefusal() != EntryRefusal.ENTRY_ACCEPTED) throw new FilerException(Reason.REFUSED, outcome.getReason());
+        if (outcome.getRefusal() != EntryRefusal.ENTRY_ACCEPTED) throw new FilerException(Reason.REJECTED, outcome.getReason());
         return outcome;
     }
 
@@ -171,8 +171,8 @@ final class Filer {
         try {
             return client.delete(DeleteEntryRequest.newBuilder()
                     .setDirectory(parent(path)).setName(name(path)).setIsDeleteData(true).setIsRecursive(recursive).build());
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.NOT_EMPTY) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
             throw new PathIsNotEmptyDirectoryException(path);
         }
     }
@@ -194,13 +194,13 @@ final class Filer {
      * @throws IOException if it was encrypted by the S3 gateway, which holds the keys
      */
     Entry readable(String path, Entry file) throws IOException {
-        Entry there = client.withContent(path, file);
-        String link = there.getAttributes().getSymlinkTarget();
+        Entry fetched = client.withContent(path, file);
+        String link = fetched.getAttributes().getSymlinkTarget();
         if (!link.isEmpty()) throw new IOException(path + " is a symbolic link to " + link + "; following links is not supported");
-        if (EntryContent.isEncryptedByGateway(there)) {
+        if (EntryContent.isEncryptedByGateway(fetched)) {
             throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it, for example with s3a://");
         }
-        return there;
+        return fetched;
     }
 
     /** Returns the capacity and usage of the whole cluster. */

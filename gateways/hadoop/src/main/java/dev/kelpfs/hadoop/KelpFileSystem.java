@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe once {@link #initialize} has returned. Cheap to create, because all instances share their connections.
  */
 public class KelpFileSystem extends AttributeFileSystem implements LeaseRecoverable {
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     @Override
     public FSDataInputStream open(Path path, int bufferSize) throws IOException {
@@ -185,7 +185,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     protected DirectoryEntries listStatusBatch(Path path, byte @Nullable [] token) throws IOException {
         statistics.incrementReadOps(1);
         String after = token == null ? "" : ByteString.copyFrom(token).toStringUtf8();
-        List<Entry> entries = filer().list(text(path), after, PAGE);
+        List<Entry> entries = filer().list(text(path), after, PAGE_SIZE);
         Path directory = makeQualified(path);
         if (entries.isEmpty() && token == null) {
             Entry itself = entry(path);
@@ -199,7 +199,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
             page[i] = status(entry, new Path(directory, new Path(null, null, entry.getName())));
         }
         byte[] last = entries.isEmpty() ? new byte[0] : entries.get(page.length - 1).getNameBytes().toByteArray();
-        return new DirectoryEntries(page, last, page.length == PAGE);
+        return new DirectoryEntries(page, last, page.length == PAGE_SIZE);
     }
 
     @Override
@@ -217,8 +217,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         if (text.equals("/")) return true;
         Entry directory = created(text, true, permission);
         EntryOutcome outcome = filer().create(text, directory, true, false);
-        boolean isThere = outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && EntryMode.isDirectory(outcome.getEntry());
-        if (!isThere) require(outcome, path);
+        boolean alreadyExists = outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && EntryMode.isDirectory(outcome.getEntry());
+        if (!alreadyExists) require(outcome, path);
         return true;
     }
 

@@ -144,8 +144,8 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
             return ahead;
         }
         closeAhead();
-        boolean readsOn = policy == ReadPolicy.SEQUENTIAL || (policy == ReadPolicy.ADAPTIVE && target == lastEnd);
-        if (!readsOn || file.length() - target <= BLOCK_BYTES) return null;
+        boolean isSequential = policy == ReadPolicy.SEQUENTIAL || (policy == ReadPolicy.ADAPTIVE && target == lastEnd);
+        if (!isSequential || file.length() - target <= BLOCK_BYTES) return null;
         ahead = file.open(target, file.length() - target);
         aheadPosition = target;
         return ahead;
@@ -230,7 +230,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         block = Block.NONE;
         try {
             closeAhead();
-        } catch (IOException unwanted) {
+        } catch (IOException ignored) {
             // Closing a read-only stream cannot lose data.
         }
     }

@@ -1,7 +1,7 @@
 package dev.kelpfs.hadoop;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.core.Rejection;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.wire.filer.Entry;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KelpOutputStream extends OutputStream implements Syncable, StreamCapabilities, IOStatisticsSource {
     private static final byte[] NONE = new byte[0];
-    private static final int FIRST_BYTES = 4 << 10;
+    private static final int INITIAL_BYTES = 4 << 10;
     private static final int MAX_UPLOADS = 4;
     /** Larger pieces are sent directly to the volume servers instead of through the filer. */
     private static final int MAX_PIECE_BYTES = 256 << 10;
@@ -133,7 +133,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         if (closed) return;
         closed = true;
         try {
-            if (failure != null) throw again(failure);
+            if (failure != null) throw earlierFailure(failure);
             addAll(true, synced);
         } catch (IOException failed) {
             if (failure == null) discardUnused(failed);
@@ -159,7 +159,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
 
     private void reserve(int bytes) {
         if (bytes <= block.length) return;
-        int larger = Math.max(FIRST_BYTES, Math.max(bytes, 2 * block.length));
+        int larger = Math.max(INITIAL_BYTES, Math.max(bytes, 2 * block.length));
         if (length == 0 && spare.length > 0) {
             block = spare;
             spare = NONE;
@@ -205,12 +205,12 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         try {
             filer.sync(path, volumes);
         } catch (IOException full) {
-            storeAgainSynced();
+            rewriteSynced();
         }
     }
 
     /** Rewrites the data with sync enabled, as a fallback for volumes that have become read-only. */
-    private void storeAgainSynced() throws IOException {
+    private void rewriteSynced() throws IOException {
         flushed.clear();
         if (blockStart == start) return;
         commit(false, false, ContentPiece.getDefaultInstance());
@@ -229,12 +229,12 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         EntryOutcome outcome = filer.write(ContentWrite.newBuilder()
                 .setPath(path).setWriter(writer).addAllChunks(stored).setPiece(piece).setLast(last).setDurable(durable).build());
         stored.clear();
-        if (outcome.hasStored()) noteVolume(outcome.getStored());
+        if (outcome.hasStored()) trackVolume(outcome.getStored());
     }
 
     /** Waits until no more than the given number of uploads are in flight. */
-    private void awaitUploads(int most) throws IOException {
-        while (uploads.size() > most) {
+    private void awaitUploads(int maxInFlight) throws IOException {
+        while (uploads.size() > maxInFlight) {
             Upload first = uploads.remove();
             add(Filer.await(first.chunk));
             spare = first.block;
@@ -243,16 +243,16 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
 
     private void add(FileChunk chunk) {
         stored.add(chunk);
-        noteVolume(chunk);
+        trackVolume(chunk);
     }
 
-    private void noteVolume(FileChunk chunk) {
+    private void trackVolume(FileChunk chunk) {
         if (!synced) ChunkIds.of(chunk).ifPresent(id -> volumes.add(id.volume()));
     }
 
     private void requireOpen() throws IOException {
         if (closed) throw new IOException(path + ": stream is closed");
-        if (failure != null) throw again(failure);
+        if (failure != null) throw earlierFailure(failure);
     }
 
     /** An operation whose failure leaves the stream unusable, because bytes may be missing. */
@@ -281,7 +281,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
 
     /** Deletes the uploaded data that the file can no longer accept, for example because it was deleted. */
     private void discardUnused(IOException failed) {
-        boolean isCertain = failed instanceof FileNotFoundException || (failed instanceof Refusal refusal && refusal.changedNothing());
+        boolean isCertain = failed instanceof FileNotFoundException || (failed instanceof Rejection rejection && rejection.changedNothing());
         while (!uploads.isEmpty()) {
             try {
                 stored.add(Filer.await(uploads.remove().chunk));
@@ -291,14 +291,14 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         }
         try {
             if (isCertain && !stored.isEmpty()) filer.discard(stored);
-        } catch (IOException | RuntimeException left) {
+        } catch (IOException | RuntimeException discardFailure) {
             // volume.fsck will find the orphaned data.
-            failed.addSuppressed(left);
+            failed.addSuppressed(discardFailure);
         }
         stored.clear();
     }
 
-    private IOException again(IOException first) {
+    private IOException earlierFailure(IOException first) {
         String reason = path + ": an earlier write failed: " + first.getMessage();
         IOException repeated = first instanceof FileNotFoundException ? new FileNotFoundException(reason) : new IOException(reason);
         repeated.initCause(first);

@@ -34,9 +34,9 @@ final class OpenedFile {
      * @return the number of bytes read, at least 1
      */
     int read(long offset, byte[] to, int start, int count) throws IOException {
-        int there = (int) Math.min(count, length - offset);
-        readFully(offset, to, start, there);
-        return there;
+        int available = (int) Math.min(count, length - offset);
+        readFully(offset, to, start, available);
+        return available;
     }
 
     void readFully(long offset, byte[] to, int start, int count) throws IOException {
@@ -47,7 +47,7 @@ final class OpenedFile {
     }
 
     /** Runs a read in the background. */
-    void later(Runnable read) {
+    void runAsync(Runnable read) {
         filer.reads().execute(read);
     }
 

@@ -35,7 +35,7 @@ final class SecurityFile {
         ConfigurationDirectory places = ConfigurationDirectory.of("", Optional.of(Path.of(System.getProperty("user.home", "/"))));
         try {
             Configuration settings = new ConfigurationLoader(places, FILES, System.getenv(), new KnownKeys(List.of(TlsSettings.KEYS)))
-                    .loadIntact(List.of("security"), Configuration.of(Map.of()));
+                    .loadStrict(List.of("security"), Configuration.of(Map.of()));
             return new TlsSettings(settings, FILES).client();
         } catch (ConfigurationException unusable) {
             throw new IOException(unusable.getMessage(), unusable);

@@ -29,7 +29,7 @@ final class VectoredRead {
             OpenedFile file, List<? extends FileRange> ranges, IntFunction<ByteBuffer> allocate, OpenCheck requireOpen) {
         List<MergedRange> merged = MergedRange.of(ranges);
         for (FileRange range : ranges) range.setData(new CompletableFuture<>());
-        for (MergedRange part : merged) file.later(() -> read(file, part, allocate, requireOpen));
+        for (MergedRange part : merged) file.runAsync(() -> read(file, part, allocate, requireOpen));
         return merged.stream().mapToLong(MergedRange::length).sum();
     }
 

@@ -82,7 +82,7 @@ class FileEditsTest {
     }
 
     @Test
-    void attributesThatAreSetAtTheSameTimeAreAllKept() throws Exception {
+    void concurrentXattrUpdatesAreNotLost() throws Exception {
         Path path = write("/attributes", "x");
         List<Callable<Void>> changes = new ArrayList<>();
         for (int i = 0; i < 24; i++) {
@@ -102,7 +102,7 @@ class FileEditsTest {
     }
 
     @Test
-    void filesAreJoinedInOneStep() throws Exception {
+    void concatIsAtomic() throws Exception {
         Path whole = write("/join/whole", "one ");
         Path second = write("/join/second", "two ");
         Path third = write("/join/third", "three");
@@ -122,7 +122,7 @@ class FileEditsTest {
 
     /** The data would be lost when the source file's bucket or other hard link is deleted, or its TTL expires. */
     @Test
-    void dataThatOthersDeleteIsNotTakenOver() throws Exception {
+    void concatRejectsDataWithDifferentLifetime() throws Exception {
         Path whole = create("whole", Entry.newBuilder().setContent(ByteString.copyFromUtf8("one")));
         Path elsewhere = write("/others/below/file", "two");
         assertThatThrownBy(() -> files.concat(whole, new Path[] {elsewhere})).hasMessageContaining("directory");
@@ -133,7 +133,7 @@ class FileEditsTest {
     }
 
     @Test
-    void contentInsideOfAnEntryCanBeContinuedAndCutOff() throws Exception {
+    void appendsToAndTruncatesInlineContent() throws Exception {
         Path path = create("small", Entry.newBuilder().setContent(ByteString.copyFromUtf8("hello world")));
         assertThat(read(path)).isEqualTo("hello world");
         files.truncate(path, 5);
@@ -149,7 +149,7 @@ class FileEditsTest {
 
     /** Otherwise they would silently read as zeros or as ciphertext. */
     @Test
-    void contentThatIsNotReadableHereIsRefused() throws Exception {
+    void rejectsRemoteAndEncryptedContent() throws Exception {
         Path elsewhere = create("elsewhere", Entry.newBuilder()
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName("gone").setRemoteSize(5).setRemoteMtime(2)));
         assertThat(files.getFileStatus(elsewhere).getLen()).isEqualTo(5);
@@ -161,13 +161,13 @@ class FileEditsTest {
     }
 
     @Test
-    void dataIsNotStoredAgainWhenItIsFirstSynced() throws Exception {
+    void firstHsyncDoesNotReuploadData() throws Exception {
         Configuration small = filer.configuration();
         small.setInt("fs.seaweed.buffer.size", 64 << 10);
         Path path = new Path("/synced");
         byte[] content = new byte[18_000_000];
         new Random(7).nextBytes(content);
-        try (FileSystem cutting = FileSystem.newInstance(small); FSDataOutputStream out = cutting.create(path)) {
+        try (FileSystem smallBuffer = FileSystem.newInstance(small); FSDataOutputStream out = smallBuffer.create(path)) {
             out.write(content);
             assertThat(files.getFileStatus(path).getLen()).as("a large file is committed in parts").isGreaterThan(16_000_000);
             out.hflush();
@@ -185,18 +185,18 @@ class FileEditsTest {
     }
 
     @Test
-    void programsThatReachNothingButTheFilerUseItForData() throws Exception {
+    void proxiesDataThroughFiler() throws Exception {
         Configuration proxied = filer.configuration();
         proxied.set("fs.seaweed.volume.server.access", "filerProxy");
         Path path = new Path("/proxied");
-        try (FileSystem far = FileSystem.newInstance(proxied)) {
-            try (FSDataOutputStream out = far.create(path)) {
+        try (FileSystem viaFiler = FileSystem.newInstance(proxied)) {
+            try (FSDataOutputStream out = viaFiler.create(path)) {
                 out.writeBytes("hello, ");
                 out.hflush();
                 out.hsync();
                 out.writeBytes("kelp");
             }
-            try (FSDataInputStream in = far.open(path)) {
+            try (FSDataInputStream in = viaFiler.open(path)) {
                 in.seek(2);
                 assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("llo, kelp");
             }
@@ -219,7 +219,7 @@ class FileEditsTest {
      * RFC 3720, Appendix B.4.
      */
     @Test
-    void checksumsCanBeComparedWithThoseOfHdfs() throws Exception {
+    void checksumsMatchHdfs() throws Exception {
         Path path = write("/sum", "123456789");
         assertThat(files.getFileChecksum(path)).isNull();
         Configuration comparing = filer.configuration();

@@ -14,13 +14,13 @@ class FlushedPiecesTest {
 
     /** A log of many small flushed records ends up with few chunks, and each byte is uploaded only a few times. */
     @Test
-    void aBlockHasFewPiecesAndEachByteIsStoredAFewTimes() {
+    void boundsPieceCountAndWriteAmplification() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         FlushedPieces flushed = new FlushedPieces();
         List<Piece> pieces = new ArrayList<>();
         long stored = 0;
-        int most = 0;
+        int maxPieces = 0;
         int end = 0;
         while (end < BLOCK) {
             end = Math.min(BLOCK, end + 1 + random.nextInt(1500));
@@ -29,9 +29,9 @@ class FlushedPiecesTest {
             assertThat(pieces.isEmpty() ? 0 : pieces.get(pieces.size() - 1).end()).as("no gap, seed %d", seed).isEqualTo(start);
             pieces.add(new Piece(start, end));
             stored += end - start;
-            most = Math.max(most, pieces.size());
+            maxPieces = Math.max(maxPieces, pieces.size());
         }
-        assertThat(most).as("pieces, seed %d", seed).isLessThanOrEqualTo(23);
+        assertThat(maxPieces).as("pieces, seed %d", seed).isLessThanOrEqualTo(23);
         assertThat(stored / BLOCK).as("write amplification, seed %d", seed).isLessThanOrEqualTo(20);
     }
 }

@@ -65,7 +65,7 @@ class KelpFileSystemTest {
     }
 
     @Test
-    void aLargeFileComesBackInEveryWayToReadIt() throws Exception {
+    void readsLargeFileThroughAllApis() throws Exception {
         byte[] content = new byte[9_000_000];
         long seed = new Random().nextLong();
         new Random(seed).nextBytes(content);
@@ -114,7 +114,7 @@ class KelpFileSystemTest {
     }
 
     @Test
-    void ofManyWhoWantOneNameOneGetsIt() throws Exception {
+    void exactlyOneConcurrentCreateOrRenameWins() throws Exception {
         List<Callable<Boolean>> creations = new ArrayList<>();
         List<Callable<Boolean>> renames = new ArrayList<>();
         List<Callable<Boolean>> commits = new ArrayList<>();
@@ -156,7 +156,7 @@ class KelpFileSystemTest {
      * that.
      */
     @Test
-    void aWriterIsShutOutWhenItsFileIsTakenAway() throws Exception {
+    void fencesWriterAfterRenameOrLeaseRecovery() throws Exception {
         Path log = new Path("/wals/server/log");
         FSDataOutputStream out = files.create(log);
         out.writeBytes("one ");
@@ -183,7 +183,7 @@ class KelpFileSystemTest {
     }
 
     @Test
-    void aFileIsMadeWithoutItsDirectoryOnlyIfThatIsAllowed() throws Exception {
+    void createsParentsOnlyWhenRecursive() throws Exception {
         Path path = new Path("/gone/log");
         EnumSet<CreateFlag> create = EnumSet.of(CreateFlag.CREATE);
         FsPermission permission = FsPermission.getFileDefault();
@@ -196,7 +196,7 @@ class KelpFileSystemTest {
     }
 
     @Test
-    void appendingAndCuttingOffKeepTheRest() throws Exception {
+    void appendAndTruncatePreserveContent() throws Exception {
         Path path = new Path("/append/file");
         write(path, "hello world");
         files.truncate(path, 5);
@@ -210,7 +210,7 @@ class KelpFileSystemTest {
     }
 
     @Test
-    void attributesAreKept() throws Exception {
+    void persistsAttributes() throws Exception {
         Path path = new Path("/attributes/file");
         write(path, "x");
         files.setPermission(path, new FsPermission("640"));
@@ -226,7 +226,7 @@ class KelpFileSystemTest {
     }
 
     @Test
-    void aDirectoryIsListedInPages() throws Exception {
+    void listsDirectoryInPages() throws Exception {
         List<Callable<Boolean>> creations = new ArrayList<>();
         for (int i = 0; i < 1010; i++) {
             Path path = new Path(String.format("/many/%04d", i));

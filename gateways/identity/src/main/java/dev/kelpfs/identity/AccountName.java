@@ -23,8 +23,8 @@ public record AccountName(String account, String name) {
 
     public static AccountName of(String stored) {
         int colon = stored.indexOf(':');
-        boolean isOfAccount = colon > 0 && isNumber(stored.substring(0, colon));
-        return isOfAccount ? new AccountName(stored.substring(0, colon), stored.substring(colon + 1)) : new AccountName("", stored);
+        boolean hasAccount = colon > 0 && isNumber(stored.substring(0, colon));
+        return hasAccount ? new AccountName(stored.substring(0, colon), stored.substring(colon + 1)) : new AccountName("", stored);
     }
 
     /** Returns the name of the file that stores the record. */

@@ -39,6 +39,6 @@ final class AttachedPolicies {
     Optional<Policy> named(String name) {
         String document = documents.get(name);
         return document == null ? Optional.empty()
-                : Optional.of(parsed.computeIfAbsent(name, _ -> Policy.storedOfIdentity(document, reportedByReader -> { }).named(name)));
+                : Optional.of(parsed.computeIfAbsent(name, _ -> Policy.storedForIdentity(document, reportedByReader -> { }).named(name)));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param resource empty for all buckets; otherwise a bucket, or a bucket and key pattern in which {@code *} matches any
  *     text and {@code ?} one character
  */
-record Grant(ActionKind kind, String where) {
+record Grant(ActionKind kind, String resource) {
     /** Parses the configuration file syntax. Returns empty for an unknown action, which grants nothing. */
     static Optional<Grant> parse(String text) {
         int colon = text.indexOf(':');
@@ -23,11 +23,11 @@ record Grant(ActionKind kind, String where) {
      *
      * @param key empty for operations on the bucket itself
      */
-    boolean allows(ActionKind asked, String bucket, String key) {
-        if (kind != asked && kind != ActionKind.ADMIN) return false;
-        if (where.isEmpty()) return true;
+    boolean allows(ActionKind requested, String bucket, String key) {
+        if (kind != requested && kind != ActionKind.ADMIN) return false;
+        if (resource.isEmpty()) return true;
         if (bucket.isEmpty()) return false;
-        return where.equals(bucket) || (key.isEmpty()
-                ? where.indexOf('/') < 0 && Wildcards.matches(where, bucket) : Wildcards.matches(where, bucket + "/" + key));
+        return resource.equals(bucket) || (key.isEmpty()
+                ? resource.indexOf('/') < 0 && Wildcards.matches(resource, bucket) : Wildcards.matches(resource, bucket + "/" + key));
     }
 }

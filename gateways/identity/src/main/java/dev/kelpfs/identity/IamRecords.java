@@ -20,8 +20,8 @@ final class IamRecords {
      *
      * @param defaultId the id to use if the user has no account or is the account's root user
      */
-    static Identity.Account account(dev.kelpfs.wire.iam.Identity user, String otherwise, boolean isSeparate) {
-        String id = user.getAccount().getId().isEmpty() || isSeparate ? otherwise : user.getAccount().getId();
+    static Identity.Account account(dev.kelpfs.wire.iam.Identity user, String defaultId, boolean isSeparate) {
+        String id = user.getAccount().getId().isEmpty() || isSeparate ? defaultId : user.getAccount().getId();
         String displayName = user.getAccount().getDisplayName().isEmpty() ? id : user.getAccount().getDisplayName();
         return new Identity.Account(id, displayName, user.getAccount().getEmailAddress(), isSeparate);
     }
@@ -37,12 +37,12 @@ final class IamRecords {
             IamRole stored, Identity.Account account, IamDetails details, AttachedPolicies policies, Consumer<String> problems) {
         String path = details.getPath().isEmpty() ? "/" : details.getPath();
         List<Policy> all = new ArrayList<>(policies.named(stored.getPolicyNamesList()));
-        stored.getInlinePoliciesMap().forEach((name, document) -> all.add(Policy.storedOfIdentity(document, problem -> problems.accept(
+        stored.getInlinePoliciesMap().forEach((name, document) -> all.add(Policy.storedForIdentity(document, problem -> problems.accept(
                 "cannot parse policy " + name + " of role " + stored.getName() + ": " + problem)).named(name)));
         return new Role(
                 stored.getName(), "arn:aws:iam::" + account.id() + ":role" + path + AccountName.of(stored.getName()).name(),
                 details.getId(), account, all,
-                Policy.storedOfRole(stored.getTrustPolicy(), problem -> problems.accept(
+                Policy.storedForRole(stored.getTrustPolicy(), problem -> problems.accept(
                         "cannot parse the trust policy of role " + stored.getName() + ": " + problem)),
                 stored.getMaxSessionSeconds(), tags(details.getTagsList()), stored.getTrustedIdsMap());
     }

@@ -70,8 +70,8 @@ public final class Identities {
         S3ApiConfiguration.Builder file = S3ApiConfiguration.newBuilder();
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(json, file);
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("invalid identities JSON: " + wrong.getMessage(), wrong);
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new IllegalArgumentException("invalid identities JSON: " + invalid.getMessage(), invalid);
         }
         file.getPoliciesList().forEach(policy -> Policy.ofIdentity(policy.getContent()));
         if (file.getServiceAccountsList().stream().anyMatch(account -> account.getExpiration() != 0)) {
@@ -104,8 +104,8 @@ public final class Identities {
             // An account without a root user has no owner.
             boolean isOrphan = !name.account().isEmpty() && !separate.containsKey(name.account());
             if (each.getDisabled() || each.getName().isEmpty() || isOrphan) continue;
-            boolean isCommon = name.account().isEmpty();
-            String number = isCommon ? IamRecords.account(each, each.getName(), false).id() : "";
+            boolean isDefaultAccount = name.account().isEmpty();
+            String number = isDefaultAccount ? IamRecords.account(each, each.getName(), false).id() : "";
             // Otherwise a caller allowed to create users with arbitrary names could create members of any account.
             if (separate.containsKey(number)) {
                 problems.accept("user " + each.getName() + " is disabled because it uses the number of separate account " + number + "; give it a different name or account");
@@ -115,8 +115,8 @@ public final class Identities {
             if (name.isRoot()) attached.addAll(policies.named(List.of(BuiltInPolicies.PREFIX + "AdministratorAccess")));
             // Actions apply to the buckets of all accounts, whereas policies do not.
             Identity identity = Identity.of(each.getName(),
-                    isCommon ? IamRecords.account(each, each.getName(), false) : requireNonNull(separate.get(name.account())),
-                    isCommon ? each.getActionsList() : List.of()).with(attached);
+                    isDefaultAccount ? IamRecords.account(each, each.getName(), false) : requireNonNull(separate.get(name.account())),
+                    isDefaultAccount ? each.getActionsList() : List.of()).with(attached);
             identity = identity.as(IamRecords.principal(each, identity.account(), all.userDetails().get(each.getName())));
             byName.put(identity.name(), identity);
             for (AccessKey key : keys(each.getCredentialsList(), environment)) add(byKey, key, identity, problems);
@@ -149,15 +149,15 @@ public final class Identities {
     private static List<AccessKey> keys(List<Credential> credentials, UnaryOperator<String> environment) {
         List<AccessKey> keys = new ArrayList<>();
         for (Credential each : credentials) {
-            String id = filled(each.getAccessKey(), environment);
-            String secret = filled(each.getSecretKey(), environment);
+            String id = substitute(each.getAccessKey(), environment);
+            String secret = substitute(each.getSecretKey(), environment);
             if (!id.isEmpty() && !secret.isEmpty() && !each.getStatus().equals(INACTIVE)) keys.add(new AccessKey(id, secret));
         }
         return keys;
     }
 
     /** Substitutes variables, returning an empty string if any is unset. */
-    private static String filled(String text, UnaryOperator<String> environment) {
+    private static String substitute(String text, UnaryOperator<String> environment) {
         boolean complete = VARIABLE.matcher(text).results().noneMatch(found -> environment.apply(found.group(1)).isEmpty());
         if (!complete) return "";
         return VARIABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(environment.apply(found.group(1))));
@@ -226,7 +226,7 @@ public final class Identities {
      *
      * @param owner the id of the account that owns the bucket
      */
-    public boolean isForeign(Identity caller, String owner) {
+    public boolean isCrossAccount(Identity caller, String owner) {
         if (caller.isAdministrator()) return false;
         return caller.account().isSeparate() ? !caller.account().id().equals(owner) : separate.containsKey(owner);
     }

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
  */
 public record Identity(
         String name, Account account, List<Grant> grants, PolicySet policies, boolean isRestricted, Principal principal,
-        List<Grant> most) {
+        List<Grant> maxGrants) {
     /** Name of the identity used for unsigned requests, if configured. */
     static final String ANONYMOUS = "anonymous";
 
-    private static final List<Grant> EVERYTHING = List.of(new Grant(ActionKind.ADMIN, ""));
+    private static final List<Grant> ALL_GRANTS = List.of(new Grant(ActionKind.ADMIN, ""));
 
     /**
      * An owner of buckets and objects.
@@ -49,7 +49,7 @@ public record Identity(
 
     public Identity {
         grants = List.copyOf(grants);
-        most = List.copyOf(most);
+        maxGrants = List.copyOf(maxGrants);
     }
 
     /**
@@ -59,7 +59,7 @@ public record Identity(
      */
     public static Identity of(String name, Account account, Collection<String> actions) {
         return new Identity(name, account, actions.stream().flatMap(action -> Grant.parse(action).stream()).toList(), PolicySet.NONE, false,
-                Principal.ofUser(name, account), EVERYTHING);
+                Principal.ofUser(name, account), ALL_GRANTS);
     }
 
     /**
@@ -75,12 +75,12 @@ public record Identity(
 
     /** Returns this identity with the given policies. */
     public Identity with(List<Policy> attached) {
-        return new Identity(name, account, grants, new PolicySet(attached), isRestricted, principal, most);
+        return new Identity(name, account, grants, new PolicySet(attached), isRestricted, principal, maxGrants);
     }
 
     /** Returns this identity with a different principal, such as that of a session. */
     public Identity as(Principal other) {
-        return new Identity(name, account, grants, policies, isRestricted || !other.limits().isEmpty(), other, most);
+        return new Identity(name, account, grants, policies, isRestricted || !other.limits().isEmpty(), other, maxGrants);
     }
 
     /**
@@ -89,7 +89,7 @@ public record Identity(
      * @param principal the session's principal
      */
     public static Identity ofRole(Role role, Principal principal) {
-        return new Identity(role.name(), role.account(), List.of(), new PolicySet(role.policies()), true, principal, EVERYTHING);
+        return new Identity(role.name(), role.account(), List.of(), new PolicySet(role.policies()), true, principal, ALL_GRANTS);
     }
 
     /**
@@ -139,12 +139,12 @@ public record Identity(
 
     /** Returns whether its actions can apply to some files in a directory but not others. */
     public boolean hasActionsForKeys() {
-        return grants.stream().anyMatch(grant -> grant.where().indexOf('/') >= 0);
+        return grants.stream().anyMatch(grant -> grant.resource().indexOf('/') >= 0);
     }
 
     /** Returns whether the action is within this identity's upper bound, provided that something else allows it. */
     public boolean isWithinActions(ActionKind action, String bucket, String key) {
-        return most.stream().anyMatch(grant -> grant.allows(action, bucket, key));
+        return maxGrants.stream().anyMatch(grant -> grant.allows(action, bucket, key));
     }
 
     /** Returns whether this identity has all permissions on all buckets. */

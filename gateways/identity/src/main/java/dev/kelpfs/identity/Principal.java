@@ -72,9 +72,9 @@ public record Principal(String arn, String id, List<String> roleNames, Map<Strin
      *
      * @param sessionKeys the condition keys that the session adds
      */
-    public Principal inSession(Map<String, List<String>> more, List<Policy> policies) {
+    public Principal inSession(Map<String, List<String>> sessionKeys, List<Policy> policies) {
         Map<String, List<String>> all = new HashMap<>(keys);
-        all.putAll(more);
+        all.putAll(sessionKeys);
         return new Principal(arn, id, roleNames, all, new PolicySet(policies));
     }
 

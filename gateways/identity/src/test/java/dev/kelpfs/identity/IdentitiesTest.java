@@ -20,18 +20,18 @@ class IdentitiesTest {
     }
 
     @Test
-    void onlyAUserWithAllItsRightsStandsForItsAccount() {
+    void onlyUnrestrictedUserActsAsAccount() {
         Identities all = Identities.parse(USERS, name -> "");
         assertThat(all.isWholeAccount(holder(all, "DORA"))).isTrue();
         assertThat(all.isWholeAccount(holder(all, "EMIL"))).isTrue();
         assertThat(all.isWholeAccount(holder(all, "READER"))).as("a read-only service account").isFalse();
 
-        Identities readAgain = Identities.parse(USERS, name -> "");
-        assertThat(readAgain.isWholeAccount(holder(all, "DORA"))).as("an identity from a request that started before the reload").isTrue();
+        Identities reloaded = Identities.parse(USERS, name -> "");
+        assertThat(reloaded.isWholeAccount(holder(all, "DORA"))).as("an identity from a request that started before the reload").isTrue();
     }
 
     @Test
-    void anAccountStandsForItsUserUnlessSomebodyHasThatName() {
+    void accountIdIsUserAliasUnlessNameIsTaken() {
         Identity anna = Identity.of("anna", new Identity.Account("7", "Anna"), List.of());
         assertThat(Identities.NONE.principals(anna, false))
                 .contains("arn:aws:iam::000000000000:user/anna", "arn:aws:iam::7:user/anna", "arn:aws:iam::7:root",

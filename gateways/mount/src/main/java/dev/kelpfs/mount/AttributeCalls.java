@@ -26,13 +26,13 @@ import java.util.Optional;
 
 /** Handles requests that read and change attributes, including extended attributes. Thread-safe. */
 final class AttributeCalls {
-    private static final int MOST_NAME_BYTES = 255;
-    private static final int MOST_VALUE_BYTES = 65_536;
+    private static final int MAX_NAME_BYTES = 255;
+    private static final int MAX_VALUE_BYTES = 65_536;
     private static final int CREATE = 1;
     private static final int REPLACE = 2;
     private static final int BLOCK_BYTES = 4096;
-    private static final long MOST_INODES = Long.MAX_VALUE / 2;
-    private static final long STATISTICS_NANOS = 5_000_000_000L;
+    private static final long MAX_INODES = Long.MAX_VALUE / 2;
+    private static final long STATISTICS_TTL_NANOS = 5_000_000_000L;
 
     private final MountContext mount;
     private final OpenInodes files;
@@ -66,9 +66,9 @@ final class AttributeCalls {
         Optional<String> path = mount.nodes().path(node);
         if (path.isEmpty()) return mount.freshness().validNanos(mark);
         Entry entry = entry(node);
-        FileAttributes sent = mount.attributes().of(entry);
-        if (sent.isDirectory()) sent = times.apply(node, sent);
-        return open.isPresent() ? open.get().refresh(entry, sent, mark) : mount.freshness().accept(node, sent, mark);
+        FileAttributes fetched = mount.attributes().of(entry);
+        if (fetched.isDirectory()) fetched = times.apply(node, fetched);
+        return open.isPresent() ? open.get().refresh(entry, fetched, mark) : mount.freshness().accept(node, fetched, mark);
     }
 
     /** Fetches the node's entry from the filer. */
@@ -89,46 +89,46 @@ final class AttributeCalls {
     void set(FuseRequest request, FuseResponse response) throws IOException {
         Inode node = mount.nodes().get(request.node());
         long valid = mount.freshness().validNanos(mount.freshness().mark());
-        SetAttributes wanted = SetAttributes.of(request, mount.now());
+        SetAttributes requested = SetAttributes.of(request, mount.now());
         Optional<OpenInode> open = files.find(node);
-        if (wanted.size().isPresent()) {
-            if (open.isPresent()) open.get().resize(wanted.size().getAsLong(), wanted.losesPrivileges());
-            else valid = resize(node, wanted);
+        if (requested.size().isPresent()) {
+            if (open.isPresent()) open.get().resize(requested.size().getAsLong(), requested.losesPrivileges());
+            else valid = resize(node, requested);
         }
-        boolean hasOthers = wanted.mode().isPresent() || wanted.uid().isPresent() || wanted.gid().isPresent()
-                || wanted.accessedNs().isPresent() || wanted.modifiedNs().isPresent();
-        if (hasOthers || wanted.size().isEmpty()) {
+        boolean hasOthers = requested.mode().isPresent() || requested.uid().isPresent() || requested.gid().isPresent()
+                || requested.accessedNs().isPresent() || requested.modifiedNs().isPresent();
+        if (hasOthers || requested.size().isEmpty()) {
             int mode = node.attributes().mode();
-            boolean isNameless = mount.nodes().path(node).isEmpty();
-            if (open.isPresent() && (isNameless || open.get().hasChanges())) open.get().change(change -> put(wanted, mode, change));
-            else valid = Math.min(valid, modify(node, change -> put(wanted, mode, change)));
+            boolean isUnlinked = mount.nodes().path(node).isEmpty();
+            if (open.isPresent() && (isUnlinked || open.get().hasChanges())) open.get().change(change -> put(requested, mode, change));
+            else valid = Math.min(valid, modify(node, change -> put(requested, mode, change)));
         }
-        if (open.isPresent()) files.changedByName(node, open.get());
+        if (open.isPresent()) files.onChangedByPath(node, open.get());
         response.putAttributes(node.attributes(), open.isPresent() && open.get().hasChanges() ? 0 : valid);
     }
 
-    private long resize(Inode node, SetAttributes wanted) throws IOException {
-        long size = wanted.size().getAsLong();
+    private long resize(Inode node, SetAttributes requested) throws IOException {
+        long size = requested.size().getAsLong();
         long now = mount.now();
         long valid = modify(node, change -> {
             change.setCutTo(size).setLeastSize(size).setModifiedNs(now).setChangedNs(now);
-            if (wanted.losesPrivileges()) change.setFileMode(FileModes.toEntry(FileModes.withoutPrivileges(node.attributes().mode())));
+            if (requested.losesPrivileges()) change.setFileMode(FileModes.toEntry(FileModes.withoutPrivileges(node.attributes().mode())));
         });
         node.setContentStamp(0);
         return valid;
     }
 
-    private void put(SetAttributes wanted, int mode, EntryModification.Builder change) {
+    private void put(SetAttributes requested, int mode, EntryModification.Builder change) {
         int next = mode;
-        if (wanted.mode().isPresent()) next = (mode & FileModes.TYPE) | wanted.mode().getAsInt();
-        boolean changesOwner = wanted.uid().isPresent() || wanted.gid().isPresent();
+        if (requested.mode().isPresent()) next = (mode & FileModes.TYPE) | requested.mode().getAsInt();
+        boolean changesOwner = requested.uid().isPresent() || requested.gid().isPresent();
         boolean isDirectory = (mode & FileModes.TYPE) == FileModes.DIRECTORY;
-        if (changesOwner && !isDirectory && wanted.mode().isEmpty()) next = FileModes.withoutPrivileges(next);
+        if (changesOwner && !isDirectory && requested.mode().isEmpty()) next = FileModes.withoutPrivileges(next);
         if (next != mode) change.setFileMode(FileModes.toEntry(next));
-        wanted.uid().ifPresent(uid -> change.setUid(mount.attributes().users().toFiler(uid)));
-        wanted.gid().ifPresent(gid -> change.setGid(mount.attributes().groups().toFiler(gid)));
-        wanted.accessedNs().ifPresent(change::setAccessedNs);
-        wanted.modifiedNs().ifPresent(change::setModifiedNs);
+        requested.uid().ifPresent(uid -> change.setUid(mount.attributes().users().toFiler(uid)));
+        requested.gid().ifPresent(gid -> change.setGid(mount.attributes().groups().toFiler(gid)));
+        requested.accessedNs().ifPresent(change::setAccessedNs);
+        requested.modifiedNs().ifPresent(change::setModifiedNs);
         change.setChangedNs(mount.now());
     }
 
@@ -187,9 +187,9 @@ final class AttributeCalls {
         respond(value.toByteArray(), request.intAt(0), response);
     }
 
-    private static void respond(byte[] value, int room, FuseResponse response) throws ErrnoException {
-        if (room == 0) response.putInt(value.length).putInt(0);
-        else if (value.length > room) throw new ErrnoException(Errno.ERANGE, value.length + " bytes");
+    private static void respond(byte[] value, int bufferSize, FuseResponse response) throws ErrnoException {
+        if (bufferSize == 0) response.putInt(value.length).putInt(0);
+        else if (value.length > bufferSize) throw new ErrnoException(Errno.ERANGE, value.length + " bytes");
         else response.put(value);
     }
 
@@ -211,8 +211,8 @@ final class AttributeCalls {
         int flags = request.intAt(4);
         String name = request.textAt(8);
         requireSupported(name);
-        if (name.getBytes(UTF_8).length > MOST_NAME_BYTES) throw new ErrnoException(Errno.ERANGE, name);
-        if (length > MOST_VALUE_BYTES) throw new ErrnoException(Errno.EINVAL, length + " bytes for " + name);
+        if (name.getBytes(UTF_8).length > MAX_NAME_BYTES) throw new ErrnoException(Errno.ERANGE, name);
+        if (length > MAX_VALUE_BYTES) throw new ErrnoException(Errno.EINVAL, length + " bytes for " + name);
         byte[] value = new byte[length];
         request.bytesAt(request.endOfText(8), length).get(value);
         Inode node = mount.nodes().get(request.node());
@@ -245,13 +245,13 @@ final class AttributeCalls {
     void statistics(FuseResponse response) throws IOException {
         if (statisticsUntil - mount.ticker().nanos() <= 0) {
             statistics = mount.remote().statistics();
-            statisticsUntil = mount.ticker().nanos() + STATISTICS_NANOS;
+            statisticsUntil = mount.ticker().nanos() + STATISTICS_TTL_NANOS;
         }
         StatisticsResponse now = statistics;
         long total = now.getTotalSize() / BLOCK_BYTES;
         long free = Math.max(0, now.getTotalSize() - now.getUsedSize()) / BLOCK_BYTES;
-        response.putLong(total).putLong(free).putLong(free).putLong(MOST_INODES).putLong(MOST_INODES - now.getFileCount());
-        response.putInt(BLOCK_BYTES).putInt(MOST_NAME_BYTES).putInt(BLOCK_BYTES);
+        response.putLong(total).putLong(free).putLong(free).putLong(MAX_INODES).putLong(MAX_INODES - now.getFileCount());
+        response.putInt(BLOCK_BYTES).putInt(MAX_NAME_BYTES).putInt(BLOCK_BYTES);
         for (int i = 0; i < 7; i++) response.putInt(0);
     }
 }

@@ -50,9 +50,9 @@ final class DirectoryCalls {
         // While the change subscription is active, the kernel is notified when an entry is added or removed.
         Inode directory = mount.nodes().get(request.node());
         long epoch = mount.freshness().epoch();
-        boolean isKept = directory.contentStamp() == epoch;
+        boolean keepsCache = directory.contentStamp() == epoch;
         directory.setContentStamp(epoch);
-        int cached = epoch == 0 ? 0 : isKept ? OpenFlags.CACHE_DIRECTORY | OpenFlags.KEEP_CACHE : OpenFlags.CACHE_DIRECTORY;
+        int cached = epoch == 0 ? 0 : keepsCache ? OpenFlags.CACHE_DIRECTORY | OpenFlags.KEEP_CACHE : OpenFlags.CACHE_DIRECTORY;
         response.putOpened(handle, cached);
     }
 
@@ -65,7 +65,7 @@ final class DirectoryCalls {
         Inode directory = mount.nodes().get(request.node());
         Listing listing = listings.computeIfAbsent(request.longAt(0), opened -> new Listing(mount));
         long offset = request.longAt(8);
-        int room = request.intAt(16);
+        int bufferSize = request.intAt(16);
         MustWaitException.check();
         mount.renames().readLock().lock();
         try {
@@ -74,7 +74,7 @@ final class DirectoryCalls {
                 for (; ; offset++) {
                     if (offset < 2) {
                         byte[] name = offset == 0 ? SELF : PARENT;
-                        if (!response.putName(name, offset + 1, directory.attributes(), room, withAttributes, 0, 0, 0)) return;
+                        if (!response.putName(name, offset + 1, directory.attributes(), bufferSize, withAttributes, 0, 0, 0)) return;
                         continue;
                     }
                     Optional<Entry> entry;
@@ -88,7 +88,7 @@ final class DirectoryCalls {
                     }
                     if (entry.isEmpty()) return;
                     if (hidden.test(path.equals("/") ? "/" + entry.get().getName() : path + "/" + entry.get().getName())) continue;
-                    if (!put(directory, entry.get(), offset + 1, room, withAttributes, listing.mark(), response)) return;
+                    if (!put(directory, entry.get(), offset + 1, bufferSize, withAttributes, listing.mark(), response)) return;
                 }
             }
         } finally {
@@ -97,32 +97,32 @@ final class DirectoryCalls {
     }
 
     private boolean put(
-            Inode directory, Entry entry, long next, int room, boolean withAttributes, Freshness.Mark mark, FuseResponse response)
+            Inode directory, Entry entry, long next, int bufferSize, boolean withAttributes, Freshness.Mark mark, FuseResponse response)
             throws IOException {
         byte[] name = entry.getNameBytes().toByteArray();
         FileAttributes seen = mount.attributes().of(entry);
         Optional<Inode> known = mount.nodes().find(directory, entry.getName());
-        boolean isOther = known.isPresent() && known.get().attributes().inode() != seen.inode();
+        boolean isReplaced = known.isPresent() && known.get().attributes().inode() != seen.inode();
         // The name may refer to a different file by now. Without a node ID, the kernel uses only the name.
-        if (isOther || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
-            return response.putName(name, next, seen, room, withAttributes, 0, 0, 0);
+        if (isReplaced || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
+            return response.putName(name, next, seen, bufferSize, withAttributes, 0, 0, 0);
         }
         FileAttributes now = known.isEmpty() ? seen : current(known.get(), seen, mark);
-        if (!withAttributes) return response.putName(name, next, now, room, false, 0, 0, 0);
+        if (!withAttributes) return response.putName(name, next, now, bufferSize, false, 0, 0, 0);
         int before = response.bytes();
         // Acquiring the node increments its lookup count, so first check that the entry fits.
-        if (!response.putName(name, next, now, room, true, Inode.ROOT, 0, 0)) return false;
-        response.shorten(before);
-        Inode node = mount.nodes().look(directory, new String(name, UTF_8), now);
+        if (!response.putName(name, next, now, bufferSize, true, Inode.ROOT, 0, 0)) return false;
+        response.truncate(before);
+        Inode node = mount.nodes().lookup(directory, new String(name, UTF_8), now);
         // Local attributes did not come from the filer, so they must not be cached.
         long valid = now == seen || seen.isDirectory() ? mount.freshness().accept(node, now, mark) : 0;
-        return response.putName(name, next, node.attributes(), room, true, node.id(), mount.freshness().validNanos(mark), valid);
+        return response.putName(name, next, node.attributes(), bufferSize, true, node.id(), mount.freshness().validNanos(mark), valid);
     }
 
     private FileAttributes current(Inode node, FileAttributes seen, Freshness.Mark mark) {
         if (seen.isDirectory()) return times.apply(node, seen);
         Optional<OpenInode> open = files.find(node);
-        boolean isOlder = (open.isPresent() && open.get().hasChanges()) || mount.freshness().isChangedSince(node, mark);
-        return isOlder ? node.attributes() : seen;
+        boolean isStale = (open.isPresent() && open.get().hasChanges()) || mount.freshness().isChangedSince(node, mark);
+        return isStale ? node.attributes() : seen;
     }
 }

@@ -39,12 +39,12 @@ final class DirectoryTimes {
     }
 
     /** Overlays the filer's attributes with a timestamp that has not been flushed yet. */
-    FileAttributes apply(Inode directory, FileAttributes sent) {
+    FileAttributes apply(Inode directory, FileAttributes fetched) {
         Long time;
         synchronized (changed) {
             time = changed.get(directory);
         }
-        return time == null || time <= sent.changedNs() ? sent : sent.changedAt(time);
+        return time == null || time <= fetched.changedNs() ? fetched : fetched.changedAt(time);
     }
 
     /** Flushes the timestamps to the filer. Must be called from a single thread. */
@@ -68,7 +68,7 @@ final class DirectoryTimes {
             if (path.equals("/")) return;
             mount.remote().modify(EntryModification.newBuilder().setPath(path).setInode(directory.attributes().inode())
                     .setModifiedNs(time).setChangedNs(time));
-            mount.freshness().changedHere(directory);
+            mount.freshness().recordLocalChange(directory);
         } catch (IOException failed) {
             LOG.debug("failed to update a directory's timestamp: {}", failed.getMessage());
         } finally {

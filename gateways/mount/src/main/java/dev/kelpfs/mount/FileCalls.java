@@ -27,10 +27,10 @@ final class FileCalls {
 
     private final MountContext mount;
     private final OpenInodes files;
-    private final NameCalls names;
+    private final NamespaceCalls names;
     private final FileLockCalls locks;
 
-    FileCalls(MountContext mount, OpenInodes files, NameCalls names, FileLockCalls locks) {
+    FileCalls(MountContext mount, OpenInodes files, NamespaceCalls names, FileLockCalls locks) {
         this.mount = mount;
         this.files = files;
         this.names = names;
@@ -46,7 +46,7 @@ final class FileCalls {
         Created created = names.create(directory, name, request, FileModes.REGULAR | (request.intAt(4) & PERMISSIONS));
         if (!created.isNew() && (flags & OpenFlags.EXCLUSIVE) != 0) throw new ErrnoException(Errno.EEXIST, name);
         FileAttributes seen = mount.attributes().of(created.entry());
-        Inode node = mount.nodes().look(directory, name, seen);
+        Inode node = mount.nodes().lookup(directory, name, seen);
         long valid = mount.freshness().accept(node, seen, mark);
         response.putEntry(node.id(), node.attributes(), mount.freshness().validNanos(mark), valid);
         if (created.isNew()) {
@@ -68,17 +68,17 @@ final class FileCalls {
         open(mount.nodes().get(request.node()), request.intAt(0), request.intAt(4), response);
     }
 
-    private void open(Inode node, int flags, int moreFlags, FuseResponse response) throws IOException {
+    private void open(Inode node, int flags, int fuseFlags, FuseResponse response) throws IOException {
         if ((flags & OpenFlags.ACCESS_MODE) != 0) files.requireStorable();
         // A retried request must not be counted twice.
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
         Optional<OpenInode> known = files.find(node);
-        boolean isOnlyHere = known.isPresent() && (known.get().hasChanges() || mount.nodes().path(node).isEmpty());
-        Optional<OpenInode> again = isOnlyHere ? files.openAgain(node, known.get()) : Optional.empty();
-        if (again.isPresent()) response.putOpened(0, OpenFlags.KEEP_CACHE);
-        OpenInode file = again.isPresent() ? again.get() : openStored(node, flags, mark, response);
-        if ((flags & OpenFlags.TRUNCATE) != 0) file.resize(0, (moreFlags & OpenFlags.KILL_PRIVILEGES_BY_OPEN) != 0);
+        boolean isLocalOnly = known.isPresent() && (known.get().hasChanges() || mount.nodes().path(node).isEmpty());
+        Optional<OpenInode> reopened = isLocalOnly ? files.reopen(node, known.get()) : Optional.empty();
+        if (reopened.isPresent()) response.putOpened(0, OpenFlags.KEEP_CACHE);
+        OpenInode file = reopened.isPresent() ? reopened.get() : openStored(node, flags, mark, response);
+        if ((flags & OpenFlags.TRUNCATE) != 0) file.resize(0, (fuseFlags & OpenFlags.KILL_PRIVILEGES_BY_OPEN) != 0);
     }
 
     /**
@@ -102,9 +102,9 @@ final class FileCalls {
             throw failed;
         }
         long stamp = ContentStamp.of(entry);
-        boolean isKept = node.contentStamp() == stamp;
+        boolean keepsCache = node.contentStamp() == stamp;
         node.setContentStamp(stamp);
-        response.putOpened(0, isKept ? OpenFlags.KEEP_CACHE : 0);
+        response.putOpened(0, keepsCache ? OpenFlags.KEEP_CACHE : 0);
         return file;
     }
 

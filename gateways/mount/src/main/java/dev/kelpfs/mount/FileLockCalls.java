@@ -35,10 +35,10 @@ final class FileLockCalls {
     private static final Logger LOG = LoggerFactory.getLogger(FileLockCalls.class);
     private static final int UNLOCKED = 2;
     private static final int IS_FLOCK = 1;
-    private static final long LAST_OF_KERNEL = Long.MAX_VALUE;
-    private static final long LAST_OF_FILER = -1;
-    private static final long FIRST_WAIT_MILLIS = 2;
-    private static final long MOST_WAIT_MILLIS = 100;
+    private static final long KERNEL_MAX_OFFSET = Long.MAX_VALUE;
+    private static final long FILER_MAX_OFFSET = -1;
+    private static final long INITIAL_BACKOFF_MILLIS = 2;
+    private static final long MAX_BACKOFF_MILLIS = 100;
 
     private final MountContext mount;
     private final OpenInodes files;
@@ -59,7 +59,7 @@ final class FileLockCalls {
     private PosixLockRange range(FuseRequest request) {
         long end = request.longAt(24);
         return PosixLockRange.newBuilder().setSid(session).setOwner(request.longAt(8)).setPid(request.intAt(36))
-                .setStart(request.longAt(16)).setEnd(end == LAST_OF_KERNEL ? LAST_OF_FILER : end)
+                .setStart(request.longAt(16)).setEnd(end == KERNEL_MAX_OFFSET ? FILER_MAX_OFFSET : end)
                 // The kernel's lock types 0, 1 and 2 map to the filer's 1, 2 and 3.
                 .setType(request.intAt(32) + 1).setIsFlock((request.intAt(40) & IS_FLOCK) != 0).build();
     }
@@ -69,17 +69,17 @@ final class FileLockCalls {
         return held.key(node.id(), path);
     }
 
-    private PosixLockResponse ask(PosixLockOp operation, String key, PosixLockRange range) throws IOException {
+    private PosixLockResponse send(PosixLockOp operation, String key, PosixLockRange range) throws IOException {
         return mount.remote().lock(PosixLockRequest.newBuilder().setOp(operation).setKey(key).setLock(range).build());
     }
 
     void find(FuseRequest request, FuseResponse response) throws IOException {
-        PosixLockRange wanted = range(request);
-        PosixLockResponse answer = ask(PosixLockOp.GET_LK, key(mount.nodes().get(request.node())), wanted);
-        PosixLockRange found = answer.getConflict();
-        if (!answer.getHasConflict()) response.putLong(request.longAt(16)).putLong(request.longAt(24)).putInt(UNLOCKED).putInt(0);
+        PosixLockRange requested = range(request);
+        PosixLockResponse result = send(PosixLockOp.GET_LK, key(mount.nodes().get(request.node())), requested);
+        PosixLockRange found = result.getConflict();
+        if (!result.getHasConflict()) response.putLong(request.longAt(16)).putLong(request.longAt(24)).putInt(UNLOCKED).putInt(0);
         else {
-            response.putLong(found.getStart()).putLong(found.getEnd() == LAST_OF_FILER ? LAST_OF_KERNEL : found.getEnd())
+            response.putLong(found.getStart()).putLong(found.getEnd() == FILER_MAX_OFFSET ? KERNEL_MAX_OFFSET : found.getEnd())
                     .putInt(found.getType() - 1).putInt(found.getSid() == session ? found.getPid() : 0);
         }
     }
@@ -94,13 +94,13 @@ final class FileLockCalls {
             return;
         }
         try {
-            take(key, range, waits);
-        } catch (InterruptedException | IOException ended) {
+            acquire(key, range, waits);
+        } catch (InterruptedException | IOException failure) {
             // Interrupting the thread also fails an in-flight filer request.
-            boolean isGivenUp = Thread.interrupted() || ended instanceof InterruptedException;
-            if (!isGivenUp) throw (IOException) ended;
+            boolean isInterrupted = Thread.interrupted() || failure instanceof InterruptedException;
+            if (!isInterrupted) throw (IOException) failure;
             // The lock may have been granted in the meantime.
-            ask(PosixLockOp.UNLOCK, key, range);
+            send(PosixLockOp.UNLOCK, key, range);
             throw new ErrnoException(Errno.EINTR, "interrupted while waiting for a lock");
         }
         held.add(node.id(), key, range);
@@ -109,14 +109,14 @@ final class FileLockCalls {
         refresh(node, kernel);
     }
 
-    private void take(String key, PosixLockRange range, boolean waits) throws IOException, InterruptedException {
-        for (long pause = FIRST_WAIT_MILLIS; ; pause = Math.min(MOST_WAIT_MILLIS, pause * 2)) {
-            PosixLockResponse answer = ask(PosixLockOp.TRY_LOCK, key, range);
-            if (answer.getGranted()) return;
+    private void acquire(String key, PosixLockRange range, boolean waits) throws IOException, InterruptedException {
+        for (long backoff = INITIAL_BACKOFF_MILLIS; ; backoff = Math.min(MAX_BACKOFF_MILLIS, backoff * 2)) {
+            PosixLockResponse result = send(PosixLockOp.TRY_LOCK, key, range);
+            if (result.getGranted()) return;
             // Neither granted nor conflicting means that the filer just started and is waiting for locks to be
             // reclaimed.
-            if (answer.getHasConflict() && !waits) throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
-            mount.ticker().sleep(Duration.ofMillis(pause));
+            if (result.getHasConflict() && !waits) throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
+            mount.ticker().sleep(Duration.ofMillis(backoff));
         }
     }
 
@@ -136,7 +136,7 @@ final class FileLockCalls {
         open.get().refresh(entry.get(), mount.attributes().of(entry.get()), mark);
         node.setContentStamp(stamp);
         node.expire(mount.ticker().nanos());
-        kernel.forgetContent(node.id());
+        kernel.invalidateContent(node.id());
     }
 
     private void unlock(Inode node, String key, PosixLockRange range) throws IOException {
@@ -144,7 +144,7 @@ final class FileLockCalls {
         try {
             if (open.isPresent()) open.get().commit(false);
         } finally {
-            ask(PosixLockOp.UNLOCK, key, range);
+            send(PosixLockOp.UNLOCK, key, range);
             held.remove(node.id(), range);
         }
     }
@@ -157,8 +157,8 @@ final class FileLockCalls {
     void release(Inode node, long owner, boolean isFlock) throws IOException {
         if (!held.has(node.id(), owner, isFlock)) return;
         PosixLockRange all = PosixLockRange.newBuilder()
-                .setSid(session).setOwner(owner).setIsFlock(isFlock).setStart(0).setEnd(LAST_OF_FILER).build();
-        ask(isFlock ? PosixLockOp.RELEASE_FLOCK_OWNER : PosixLockOp.RELEASE_POSIX_OWNER, key(node), all);
+                .setSid(session).setOwner(owner).setIsFlock(isFlock).setStart(0).setEnd(FILER_MAX_OFFSET).build();
+        send(isFlock ? PosixLockOp.RELEASE_FLOCK_OWNER : PosixLockOp.RELEASE_POSIX_OWNER, key(node), all);
         held.remove(node.id(), all);
     }
 
@@ -168,8 +168,8 @@ final class FileLockCalls {
             try {
                 mount.remote().lock(PosixLockRequest.newBuilder()
                         .setOp(PosixLockOp.KEEP_ALIVE).setKey(file.getKey()).addAllLocks(file.getValue()).build());
-            } catch (IOException silent) {
-                LOG.warn("failed to renew the locks on {}: {}", file.getKey(), silent.getMessage());
+            } catch (IOException unreachable) {
+                LOG.warn("failed to renew the locks on {}: {}", file.getKey(), unreachable.getMessage());
             }
         }
     }

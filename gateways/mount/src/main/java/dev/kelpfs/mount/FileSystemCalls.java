@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Dispatches each FUSE request to its handler. Thread-safe. */
 record FileSystemCalls(
-        InodeTable nodes, NameCalls names, AttributeCalls attributes, DirectoryCalls directories, FileCalls files, FileLockCalls locks,
+        InodeTable nodes, NamespaceCalls names, AttributeCalls attributes, DirectoryCalls directories, FileCalls files, FileLockCalls locks,
         Supplier<KernelCache> kernel)
         implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(FileSystemCalls.class);
@@ -24,7 +24,7 @@ record FileSystemCalls(
     @Override
     public void handle(FuseRequest request, FuseResponse response) throws IOException {
         switch (request.operation()) {
-            case Operation.LOOKUP -> names.look(request, response);
+            case Operation.LOOKUP -> names.lookup(request, response);
             case Operation.MKDIR -> names.makeDirectory(request, response);
             case Operation.MKNOD -> names.makeNode(request, response);
             case Operation.SYMLINK -> names.makeSymlink(request, response);

@@ -20,18 +20,18 @@ final class KernelReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(KernelReadAhead.class);
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
     private static final Path DEVICES = Path.of("/sys/class/bdi");
-    private static final byte[] KIBIBYTES = "1024".getBytes(US_ASCII);
-    private static final int DEVICE = 2;
-    private static final int PLACE = 4;
+    private static final byte[] READ_AHEAD_KB = "1024".getBytes(US_ASCII);
+    private static final int DEVICE_COLUMN = 2;
+    private static final int MOUNT_POINT_COLUMN = 4;
 
     private KernelReadAhead() {}
 
-    static void enlarge(Disk disk, String directory) {
+    static void increase(Disk disk, String directory) {
         try {
             String device = device(read(disk, MOUNTS), directory);
             if (device.isEmpty()) return;
             try (DiskFile setting = disk.open(DEVICES.resolve(device).resolve("read_ahead_kb"), Disk.Open.READ_WRITE)) {
-                setting.write(ByteBuffer.wrap(KIBIBYTES), 0);
+                setting.write(ByteBuffer.wrap(READ_AHEAD_KB), 0);
             }
         } catch (IOException | RuntimeException notAllowed) {
             LOG.debug("cannot increase kernel read-ahead: {}", notAllowed.getMessage());
@@ -48,7 +48,7 @@ final class KernelReadAhead {
         String device = "";
         for (String line : mounts.split("\n")) {
             String[] columns = line.split(" ");
-            if (columns.length > PLACE && columns[PLACE].replace("\\040", " ").equals(directory)) device = columns[DEVICE];
+            if (columns.length > MOUNT_POINT_COLUMN && columns[MOUNT_POINT_COLUMN].replace("\\040", " ").equals(directory)) device = columns[DEVICE_COLUMN];
         }
         return device;
     }

@@ -13,12 +13,12 @@ import java.util.Optional;
  * name of each page. Not thread-safe.
  */
 final class Listing {
-    private static final int PAGE = 1024;
+    private static final int PAGE_SIZE = 1024;
 
     private final MountContext mount;
     private final List<String> lastNames = new ArrayList<>();
     private List<Entry> page = List.of();
-    private int number = -1;
+    private int pageNumber = -1;
     private Freshness.Mark mark;
 
     Listing(MountContext mount) {
@@ -33,24 +33,24 @@ final class Listing {
 
     /** Returns the entry at an index, or empty past the last entry. */
     Optional<Entry> at(String directory, long index) throws IOException {
-        int wanted = (int) (index / PAGE);
+        int targetPage = (int) (index / PAGE_SIZE);
         // Refetch at index 0: an application that rewinds expects the current contents.
-        if (wanted != number || index == 0) {
-            while (wanted > lastNames.size()) {
+        if (targetPage != pageNumber || index == 0) {
+            while (targetPage > lastNames.size()) {
                 // Catch up on a directory that was opened under a previous mount process.
-                List<Entry> skipped = mount.remote().list(directory, lastNames.isEmpty() ? "" : lastNames.getLast(), PAGE);
-                if (skipped.size() < PAGE) return Optional.empty();
+                List<Entry> skipped = mount.remote().list(directory, lastNames.isEmpty() ? "" : lastNames.getLast(), PAGE_SIZE);
+                if (skipped.size() < PAGE_SIZE) return Optional.empty();
                 lastNames.add(skipped.getLast().getName());
             }
             mark = mount.freshness().mark();
-            page = mount.remote().list(directory, wanted == 0 ? "" : lastNames.get(wanted - 1), PAGE);
-            number = wanted;
-            if (page.size() == PAGE) {
-                while (lastNames.size() > wanted) lastNames.removeLast();
+            page = mount.remote().list(directory, targetPage == 0 ? "" : lastNames.get(targetPage - 1), PAGE_SIZE);
+            pageNumber = targetPage;
+            if (page.size() == PAGE_SIZE) {
+                while (lastNames.size() > targetPage) lastNames.removeLast();
                 lastNames.add(page.getLast().getName());
             }
         }
-        int inPage = (int) (index % PAGE);
+        int inPage = (int) (index % PAGE_SIZE);
         return inPage < page.size() ? Optional.of(page.get(inPage)) : Optional.empty();
     }
 }

@@ -9,7 +9,7 @@ import dev.kelpfs.mount.data.CacheInvalidator;
 import dev.kelpfs.mount.data.Freshness;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.data.OpenInodes;
-import dev.kelpfs.mount.data.UnstoredChanges;
+import dev.kelpfs.mount.data.WriteSpool;
 import dev.kelpfs.mount.filer.AttributeMapping;
 import dev.kelpfs.mount.filer.ClusterFiles;
 import dev.kelpfs.mount.filer.FileModes;
@@ -44,10 +44,10 @@ public final class Mount implements AutoCloseable {
     /** The file system type that users refer to in {@code fstab} and scripts. */
     private static final String TYPE = "seaweedfs";
     private static final Set<String> SYSTEM = Set.of("/topics", "/etc");
-    private static final Duration STORE_PERIOD = Duration.ofSeconds(1);
+    private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
     private static final int IDS_IN_SECOND_BITS = 22;
     /** Lock renewal interval. The filer drops a mount's locks after 15 seconds without a renewal. */
-    private static final int LOCK_SECONDS = 4;
+    private static final int LOCK_RENEWAL_SECONDS = 4;
 
     private final KernelConnection kernel;
     private final OpenInodes files;
@@ -56,13 +56,13 @@ public final class Mount implements AutoCloseable {
     private final CacheInvalidator changes;
     private final ExecutorService threads;
     private final NodeLog log;
-    private final PeriodicTask storing;
+    private final PeriodicTask flushTask;
     /** Whether a previous mount left uncommitted changes. Confined to {@link #flushTask}, as is the next field. */
-    private boolean isLeft = true;
+    private boolean hasLeftovers = true;
     private int second;
 
     private Mount(
-            MountContext mount, KernelConnection kernel, OpenInodes files, UnstoredChanges unstored, DirectoryTimes times,
+            MountContext mount, KernelConnection kernel, OpenInodes files, WriteSpool unstored, DirectoryTimes times,
             FileLockCalls locks, CacheInvalidator changes, ExecutorService threads) {
         this.kernel = kernel;
         this.files = files;
@@ -71,8 +71,8 @@ public final class Mount implements AutoCloseable {
         this.changes = changes;
         this.threads = threads;
         this.log = mount.log();
-        this.storing = new PeriodicTask("flushing pending changes", Thread.ofVirtual().name("mount-times").factory(),
-                mount.ticker(), STORE_PERIOD, () -> storeChanged(mount, unstored)).startAtOnce();
+        this.flushTask = new PeriodicTask("flushing pending changes", Thread.ofVirtual().name("mount-times").factory(),
+                mount.ticker(), FLUSH_INTERVAL, () -> flushPending(mount, unstored)).startImmediately();
     }
 
     /**
@@ -100,22 +100,22 @@ public final class Mount implements AutoCloseable {
                 new Freshness(ticker, options.validNanos()), NodeLog.create(disk, record), threads, options.chunkBytes(),
                 // The kernel blocks an invalidation while a request on the same page is outstanding, so request threads
                 // must not wait for it.
-                node -> mounted.thenAcceptAsync(kernel -> kernel.forgetContent(node.id()), threads));
-        UnstoredChanges unstored = new UnstoredChanges(disk, options.unstored());
+                node -> mounted.thenAcceptAsync(kernel -> kernel.invalidateContent(node.id()), threads));
+        WriteSpool unstored = new WriteSpool(disk, options.unstored());
         unstored.load();
         OpenInodes files = new OpenInodes(mount, unstored, options.writeBytes());
         DirectoryTimes times = new DirectoryTimes(mount);
-        NameCalls names = new NameCalls(mount, files, times, random);
+        NamespaceCalls names = new NamespaceCalls(mount, files, times, random);
         DirectoryCalls directories = new DirectoryCalls(mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path));
         FileLockCalls locks = new FileLockCalls(mount, files, random.nextLong(1, Long.MAX_VALUE));
         FileSystemCalls calls = new FileSystemCalls(nodes, names, new AttributeCalls(mount, files, times), directories,
                 new FileCalls(mount, files, names, locks), locks, mounted::join);
-        MountPoint place = new MountPoint(options.directory(), options.source(), TYPE, options.allowsOthers(), options.isReadOnly());
-        if (!known.isEmpty()) await(() -> Resumption.run(mount, files, known));
-        KernelConnection kernel = restart.hasConnection() ? KernelConnection.resume(place, calls) : KernelConnection.open(place, calls);
+        MountPoint mountPoint = new MountPoint(options.directory(), options.source(), TYPE, options.allowsOthers(), options.isReadOnly());
+        if (!known.isEmpty()) await(() -> MountRecovery.run(mount, files, known));
+        KernelConnection kernel = restart.hasConnection() ? KernelConnection.resume(mountPoint, calls) : KernelConnection.open(mountPoint, calls);
         mounted.complete(kernel);
-        KernelReadAhead.enlarge(disk, options.directory());
-        if (!restart.command().isEmpty()) kernel.outlive(restart);
+        KernelReadAhead.increase(disk, options.directory());
+        if (!restart.command().isEmpty()) kernel.startWatchdog(restart);
         return new Mount(
                 mount, kernel, files, unstored, times, locks, CacheInvalidator.start(mount, files, kernel), threads);
     }
@@ -125,12 +125,12 @@ public final class Mount implements AutoCloseable {
         while (true) {
             try {
                 return directory(filer, options, clock);
-            } catch (FilerException away) {
-                if (away.reason() != FilerException.Reason.UNREACHABLE) throw away;
-                LOG.warn("{} will resume when the filer is reachable: {}", options.directory(), away.getMessage());
+            } catch (FilerException unreachable) {
+                if (unreachable.reason() != FilerException.Reason.UNREACHABLE) throw unreachable;
+                LOG.warn("{} will resume when the filer is reachable: {}", options.directory(), unreachable.getMessage());
             }
             try {
-                ticker.sleep(STORE_PERIOD);
+                ticker.sleep(FLUSH_INTERVAL);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted while waiting for the filer");
@@ -151,12 +151,12 @@ public final class Mount implements AutoCloseable {
         return filer.find(options.path()).orElseThrow(() -> new IOException(options.path() + " was deleted by another client right after it was created"));
     }
 
-    private void storeChanged(MountContext mount, UnstoredChanges unstored) {
-        if (++second % LOCK_SECONDS == 0) locks.keepAlive();
+    private void flushPending(MountContext mount, WriteSpool unstored) {
+        if (++second % LOCK_RENEWAL_SECONDS == 0) locks.keepAlive();
         times.store();
-        files.storeAgain();
+        files.retryFailedCommits();
         record(mount);
-        if (isLeft) isLeft = !storeLeft(mount, unstored);
+        if (hasLeftovers) hasLeftovers = !commitLeftovers(mount, unstored);
     }
 
     private void record(MountContext mount) {
@@ -169,7 +169,7 @@ public final class Mount implements AutoCloseable {
     }
 
     /** Commits the changes that a previous mount left behind, and returns whether none remain. */
-    private static boolean storeLeft(MountContext mount, UnstoredChanges unstored) {
+    private static boolean commitLeftovers(MountContext mount, WriteSpool unstored) {
         try {
             return unstored.storeAll(mount);
         } catch (IOException failed) {
@@ -185,14 +185,14 @@ public final class Mount implements AutoCloseable {
 
     /** Unmounts a directory whose mount process has died, so that it can be mounted again. */
     public static void freeDeadMount(String directory) throws IOException {
-        MountPoint place = new MountPoint(directory, "", TYPE, false, false);
-        if (place.isDead()) place.unmount();
+        MountPoint mountPoint = new MountPoint(directory, "", TYPE, false, false);
+        if (mountPoint.isDead()) mountPoint.unmount();
     }
 
     /** Commits pending writes and unmounts the directory, even if it is in use. */
     @Override
     public void close() throws IOException {
-        storing.stop();
+        flushTask.stop();
         changes.close();
         store();
         kernel.close();
@@ -210,9 +210,9 @@ public final class Mount implements AutoCloseable {
 
     /** Runs blocking work on a virtual thread, as requests do, and waits for it. */
     private static void await(Runnable work) {
-        Thread working = Thread.ofVirtual().start(work);
+        Thread worker = Thread.ofVirtual().start(work);
         try {
-            working.join();
+            worker.join();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }

@@ -13,10 +13,10 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
     public KeyHolder find(String accessKeyId, String sessionToken) {
         try {
             return identities.holderOf(accessKeyId, sessionToken);
-        } catch (IamException refused) {
-            throw switch (refused.code()) {
-                case "ExpiredToken" -> S3Error.EXPIRED_TOKEN.failure(refused.reason());
-                case "InvalidToken" -> S3Error.INVALID_TOKEN.failure(refused.reason());
+        } catch (IamException rejected) {
+            throw switch (rejected.code()) {
+                case "ExpiredToken" -> S3Error.EXPIRED_TOKEN.failure(rejected.reason());
+                case "InvalidToken" -> S3Error.INVALID_TOKEN.failure(rejected.reason());
                 default -> S3Error.INVALID_ACCESS_KEY_ID.failure().with("AWSAccessKeyId", accessKeyId);
             };
         } catch (UncheckedIOException unreachable) {
@@ -25,9 +25,9 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
     }
 
     @Override
-    public void used(KeyHolder holder) {
+    public void recordUse(KeyHolder holder) {
         // Skip sessions, which each have a new key.
-        if (isKnown(holder.key().id(), "")) identities.uses().note(holder.key().id());
+        if (isKnown(holder.key().id(), "")) identities.uses().recordUse(holder.key().id());
     }
 
     @Override

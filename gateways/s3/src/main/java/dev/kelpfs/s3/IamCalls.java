@@ -36,20 +36,20 @@ import java.util.Optional;
  * <p>Source: docs/protocol/iam.md, Calls.
  */
 record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Authorizer access, InstantSource clock) {
-    private static final int MOST_BYTES = 256 << 10;
+    private static final int MAX_BODY_BYTES = 256 << 10;
     /** Larger STS calls contain policies, whose validation would stall the event loop. */
-    private static final int MOST_BYTES_OF_STS = 4 << 10;
-    private static final String VERSION_OF_STS = "2011-06-15";
+    private static final int MAX_INLINE_STS_BYTES = 4 << 10;
+    private static final String STS_VERSION = "2011-06-15";
 
     /** Returns whether a request is an IAM, STS or SNS call rather than an S3 request. */
-    static boolean isOne(Request request, ObjectAddress address) {
+    static boolean matches(Request request, ObjectAddress address) {
         boolean isForm = !request.header("content-type").orElse("").startsWith("multipart/");
         return request.method().equals(HttpMethod.POST) && !address.hasBucket() && isForm;
     }
 
     /** Returns whether a request is a signed STS call, which can usually be served from memory. */
-    static boolean isOfSts(Request request) {
-        return request.method().equals(HttpMethod.POST) && request.rawQuery().isEmpty() && request.contentLength() <= MOST_BYTES_OF_STS
+    static boolean isStsCall(Request request) {
+        return request.method().equals(HttpMethod.POST) && request.rawQuery().isEmpty() && request.contentLength() <= MAX_INLINE_STS_BYTES
                 && request.header("authorization").orElse("").contains("/sts/aws4_request");
     }
 
@@ -70,7 +70,7 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
             }
             QueryParameters form = QueryParameters.parse(new String(body, StandardCharsets.UTF_8));
             form.names().forEach(name -> parameters.put(name, form.text(name)));
-            if (parameters.getOrDefault("Version", "").equals(VERSION_OF_STS)) service = Service.STS;
+            if (parameters.getOrDefault("Version", "").equals(STS_VERSION)) service = Service.STS;
             ServiceSender sender = authenticator.authenticate(request, query, body, isOpen);
             service = sender.service().isEmpty() ? service : Service.of(sender.service()).orElseThrow(
                     () -> IamError.NOT_IMPLEMENTED.failure("service " + sender.service() + " is not supported; expected s3, iam, sts or sns"));
@@ -81,12 +81,12 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
                     signer.orElse(unsigned), sender.accessKeyId(), sender.sessionToken(), signer.isEmpty() && !isOpen);
             Call call = new Call(service, action, new CallParameters(parameters), caller, key -> values(request, key));
             return response(200, service == Service.SNS ? topics(call, exchange.id()) : api.respond(call, exchange.id()));
-        } catch (IamException refused) {
-            return refusal(service, refused, exchange);
-        } catch (S3Exception refused) {
-            String code = refused.error().code();
-            String known = code.equals("InvalidAccessKeyId") ? "InvalidClientTokenId" : code;
-            return refusal(service, new IamException(known, refused.status(), refused.reason()), exchange);
+        } catch (IamException rejected) {
+            return errorResponse(service, rejected, exchange);
+        } catch (S3Exception rejected) {
+            String code = rejected.error().code();
+            String iamCode = code.equals("InvalidAccessKeyId") ? "InvalidClientTokenId" : code;
+            return errorResponse(service, new IamException(iamCode, rejected.status(), rejected.reason()), exchange);
         }
     }
 
@@ -95,9 +95,9 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
         return topics.respond(new TopicCalls.Call(call.action(), call.form(), call.signer().identity(), call.keys()), requestId);
     }
 
-    private static Response refusal(Service service, IamException refused, RequestContext exchange) {
-        exchange.refused(refused.code());
-        return response(refused.status(), ResponseDocument.of(service, refused, exchange.id()));
+    private static Response errorResponse(Service service, IamException rejected, RequestContext exchange) {
+        exchange.rejected(rejected.code());
+        return response(rejected.status(), ResponseDocument.of(service, rejected, exchange.id()));
     }
 
     private static Response response(int status, String document) {
@@ -105,11 +105,11 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
     }
 
     private static byte[] body(Request request) throws IOException {
-        long announced = request.contentLength();
-        int most = announced < 0 || announced > MOST_BYTES ? MOST_BYTES : (int) announced;
-        byte[] body = new BodyInputStream(request.body()).readNBytes(most + 1);
-        if (body.length <= MOST_BYTES) return body;
-        throw IamError.VALIDATION_ERROR.failure("the request body exceeds " + MOST_BYTES + " bytes");
+        long contentLength = request.contentLength();
+        int limit = contentLength < 0 || contentLength > MAX_BODY_BYTES ? MAX_BODY_BYTES : (int) contentLength;
+        byte[] body = new BodyInputStream(request.body()).readNBytes(limit + 1);
+        if (body.length <= MAX_BODY_BYTES) return body;
+        throw IamError.VALIDATION_ERROR.failure("the request body exceeds " + MAX_BODY_BYTES + " bytes");
     }
 
     private List<String> values(Request request, String key) {

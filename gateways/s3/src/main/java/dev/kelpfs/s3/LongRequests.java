@@ -35,7 +35,7 @@ final class LongRequests {
     private static final byte[] BLANK = {' '};
     private static final int FIRST_SERVER_ERROR = 500;
 
-    private final Duration silence;
+    private final Duration keepAliveInterval;
     private final S3Errors errors;
 
     /**
@@ -44,13 +44,13 @@ final class LongRequests {
      * @param keepAliveInterval the maximum time between bytes once the response has started; it starts after twice this
      *     interval
      */
-    LongRequests(Duration silence, S3Errors errors) {
-        this.silence = silence;
+    LongRequests(Duration keepAliveInterval, S3Errors errors) {
+        this.keepAliveInterval = keepAliveInterval;
         this.errors = errors;
     }
 
     /** Returns whether a request may be long-running. Never true for reads, which can be handled on an event loop. */
-    static boolean mayBe(Request request) {
+    static boolean mayRunLong(Request request) {
         return (request.method().equals(HttpMethod.PUT) && request.headers().contains("x-amz-copy-source"))
                 || (request.method().equals(HttpMethod.POST) && request.rawQuery().contains("uploadId="));
     }
@@ -63,13 +63,13 @@ final class LongRequests {
     Response run(Request request, EarlyResponse early, Callable<Response> handling) throws Exception {
         FutureTask<Response> work = new FutureTask<>(handling);
         Thread.ofVirtual().name("kelp-s3-long").start(work);
-        Duration limit = silence.plus(silence);
+        Duration limit = keepAliveInterval.plus(keepAliveInterval);
         while (true) {
             Optional<Response> done = await(work, limit);
             if (done.isPresent()) return done.get();
             Optional<Response> head = early.take();
             if (head.isPresent()) return head.get().stream(sink -> write(request, work, sink));
-            limit = silence;
+            limit = keepAliveInterval;
         }
     }
 
@@ -77,7 +77,7 @@ final class LongRequests {
     private static Optional<Response> await(Future<Response> work, Duration limit) throws Exception {
         try {
             return Optional.of(work.get(limit.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (TimeoutException working) {
+        } catch (TimeoutException stillRunning) {
             return Optional.empty();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof Exception known) throw known;
@@ -101,7 +101,7 @@ final class LongRequests {
 
     private Optional<Response> result(Request request, Future<Response> work) throws InterruptedException {
         try {
-            return await(work, silence);
+            return await(work, keepAliveInterval);
         } catch (InterruptedException stopping) {
             throw stopping;
         } catch (Exception failed) {

@@ -24,9 +24,9 @@ record MinioPaths(ObjectTree objects, BucketHosts hosts, BlockingHandler readine
     @Override
     public Response handle(Request request) throws Exception {
         String path = request.path();
-        boolean isMeant = (path.startsWith(HEALTH) || path.startsWith(ADMINISTRATION)) && hosts.target(request).bucket().equals(BUCKET)
+        boolean isMinioPath = (path.startsWith(HEALTH) || path.startsWith(ADMINISTRATION)) && hosts.target(request).bucket().equals(BUCKET)
                 && objects.findBucket(BUCKET).isEmpty();
-        if (!isMeant) return gateway.handle(request);
+        if (!isMinioPath) return gateway.handle(request);
         if (path.startsWith(HEALTH)) return path.equals(HEALTH + "live") ? Response.of(200) : readiness.handle(request);
         throw S3Error.NOT_IMPLEMENTED.failure("the MinIO admin API (mc admin, mc quota) is not supported;" + " use aws iam for users and policies, and weed shell or the console for everything else");
     }

@@ -58,7 +58,7 @@ public record S3Config(
             int fileMode, Duration lifecycleDay, Transfers transfers, IamApi.Access iam,
             TrustedProxies proxies) {
         public static final Options DEFAULT = new Options(
-                "", List.of(), false, false, false, FileModeTree.USUAL, LifecycleRun.DAY, Transfers.UNLIMITED);
+                "", List.of(), false, false, false, FileModeTree.DEFAULT_MODE, LifecycleRun.DAY, Transfers.UNLIMITED);
 
         public Options {
             allowedOrigins = List.copyOf(allowedOrigins);
@@ -82,7 +82,7 @@ public record S3Config(
      * @param keepAliveInterval the maximum time between bytes sent to a client during a copy or multipart completion;
      *     the first byte may take twice as long
      */
-    public record Transfers(long uploadBytes, int uploads, Duration idle, Duration silence) {
+    public record Transfers(long uploadBytes, int uploads, Duration idle, Duration keepAliveInterval) {
         public static final Transfers UNLIMITED = new Transfers(0, 0, Duration.ofMinutes(2));
 
         public Transfers(long uploadBytes, int uploads, Duration idle) {

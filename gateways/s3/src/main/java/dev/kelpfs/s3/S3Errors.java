@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     @Override
     public Response responseTo(Request request, Throwable failure) {
-        return describe(request, known(failure), xml -> xml);
+        return describe(request, s3Exception(failure), xml -> xml);
     }
 
     /**
@@ -34,23 +34,23 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
      * an ETag. An invalid timestamp makes it fail; other clients ignore the timestamp.
      */
     Response afterStart(Request request, Throwable failure) {
-        S3Exception known = known(failure);
-        return describe(request, known, xml -> xml.text("LastModified", "never, because of " + known.error().code()));
+        S3Exception s3Exception = s3Exception(failure);
+        return describe(request, s3Exception, xml -> xml.text("LastModified", "never, because of " + s3Exception.error().code()));
     }
 
-    private Response describe(Request request, S3Exception known, UnaryOperator<XmlWriter> more) {
-        String given = known.headers().getOrDefault(S3Gateway.REQUEST_ID.toString(), "");
-        String id = given.isEmpty() ? ids.next().toString() : given;
-        XmlWriter xml = XmlWriter.plain("Error").text("Code", known.error().code()).text("Message", known.reason());
-        Map<String, String> details = new LinkedHashMap<>(known.details());
+    private Response describe(Request request, S3Exception s3Exception, UnaryOperator<XmlWriter> extraElements) {
+        String existingId = s3Exception.headers().getOrDefault(S3Gateway.REQUEST_ID.toString(), "");
+        String id = existingId.isEmpty() ? ids.next().toString() : existingId;
+        XmlWriter xml = XmlWriter.plain("Error").text("Code", s3Exception.error().code()).text("Message", s3Exception.reason());
+        Map<String, String> details = new LinkedHashMap<>(s3Exception.details());
         details.put("Resource", request.path());
         details.put("RequestId", id);
         ObjectAddress address = address(request);
         if (address.hasKey()) details.putIfAbsent("Key", address.key());
         if (address.hasBucket()) details.putIfAbsent("BucketName", address.bucket());
         details.forEach(xml::text);
-        Response response = XmlResponses.of(known.status(), more.apply(xml)).header(S3Gateway.REQUEST_ID, id);
-        known.headers().forEach(response::header);
+        Response response = XmlResponses.of(s3Exception.status(), extraElements.apply(xml)).header(S3Gateway.REQUEST_ID, id);
+        s3Exception.headers().forEach(response::header);
         return ErrorResponses.withRetry(response);
     }
 
@@ -65,27 +65,27 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
 
     /** Returns the status and error code for a failed request. */
     static Monitor.Outcome outcome(Throwable failure) {
-        S3Exception known = known(failure);
-        return new Monitor.Outcome(known.status(), known.error().code(), known.reason());
+        S3Exception s3Exception = s3Exception(failure);
+        return new Monitor.Outcome(s3Exception.status(), s3Exception.error().code(), s3Exception.reason());
     }
 
-    private static S3Exception known(Throwable failure) {
+    private static S3Exception s3Exception(Throwable failure) {
         return switch (failure) {
-            case S3Exception refused -> refused;
+            case S3Exception rejected -> rejected;
             case RequestBodyException body -> switch (body.status()) {
                 case 408 -> S3Error.REQUEST_TIMEOUT.failure();
                 case 413 -> S3Error.ENTITY_TOO_LARGE.failure();
                 default -> S3Error.INCOMPLETE_BODY.failure(ErrorResponses.messageOf(body));
             };
-            case HttpException refused -> switch (refused.status()) {
-                case 503 -> S3Error.SLOW_DOWN.failure(refused.reason());
+            case HttpException rejected -> switch (rejected.status()) {
+                case 503 -> S3Error.SLOW_DOWN.failure(rejected.reason());
                 case 405 -> S3Error.METHOD_NOT_ALLOWED.failure();
-                default -> refused.status() < 500 ? S3Error.INVALID_REQUEST.failure(refused.reason()) : S3Error.INTERNAL_ERROR.failure();
+                default -> rejected.status() < 500 ? S3Error.INVALID_REQUEST.failure(rejected.reason()) : S3Error.INTERNAL_ERROR.failure();
             };
-            case KelpException full when full.reason() == KelpException.Reason.NO_ROOM -> S3Error.SERVICE_UNAVAILABLE.failure(
+            case KelpException full when full.reason() == KelpException.Reason.NO_SPACE -> S3Error.SERVICE_UNAVAILABLE.failure(
                     "The cluster is out of space: " + full.explanation());
             case ConflictingStateException state -> S3Error.INVALID_REQUEST.failure(String.valueOf(state.getMessage()));
-            case KelpException lost when !mayPass(lost) ->
+            case KelpException permanent when !isTransient(permanent) ->
                 S3Error.INTERNAL_ERROR.failure("The data cannot be read or stored; see the gateway log for details.");
             // No filer, volume server or master was available; clients retry on 503.
             case KelpException unreachable -> S3Error.SERVICE_UNAVAILABLE.failure();
@@ -95,7 +95,7 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     }
 
     /** Returns whether a retry may succeed once servers are back or less loaded. */
-    private static boolean mayPass(KelpException failure) {
+    private static boolean isTransient(KelpException failure) {
         int status = failure.httpStatus().orElse(0);
         return status == 429 || status == 503 || failure.reason() == KelpException.Reason.UNAVAILABLE
                 || failure.getCause() instanceof IOException;

@@ -35,7 +35,7 @@ import dev.kelpfs.s3.setting.CorsHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.PresignedHeaders;
 import dev.kelpfs.s3.signature.Sender;
-import dev.kelpfs.s3.store.BucketReads;
+import dev.kelpfs.s3.store.BucketCacheTree;
 import dev.kelpfs.serving.LocalClients;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
@@ -53,9 +53,9 @@ final class S3Gateway implements BlockingHandler {
     static final AsciiString REQUEST_ID = AsciiString.cached("x-amz-request-id");
 
     private static final Identity LOCAL = Identity.administrator("admin");
-    private static final Identity STRANGER = Identity.of("anonymous", new Identity.Account("anonymous", "anonymous"), List.of());
+    private static final Identity ANONYMOUS = Identity.of("anonymous", new Identity.Account("anonymous", "anonymous"), List.of());
 
-    private static final Set<S3Operation> STORING =
+    private static final Set<S3Operation> UPLOAD_OPERATIONS =
             Set.of(S3Operation.PUT_OBJECT, S3Operation.COPY_OBJECT, S3Operation.CREATE_MULTIPART_UPLOAD);
 
     private final StoredIdentities identities;
@@ -94,7 +94,7 @@ final class S3Gateway implements BlockingHandler {
     @Override
     public Response handle(Request request) throws Exception {
         RequestContext exchange = new RequestContext(request, services.ids.next().toString());
-        if (!LongRequests.mayBe(request)) return observe(request, exchange, EarlyResponse.NEVER);
+        if (!LongRequests.mayRunLong(request)) return observe(request, exchange, EarlyResponse.NEVER);
         EarlyResponse early = EarlyResponse.possible();
         early.describe(head -> head.header(REQUEST_ID, exchange.id()));
         return services.longRequests.run(request, early, () -> observe(request, exchange, early));
@@ -103,10 +103,10 @@ final class S3Gateway implements BlockingHandler {
     private Response observe(Request request, RequestContext exchange, EarlyResponse early) throws Exception {
         try {
             return services.monitor.observe(
-                    exchange, () -> BucketReads.during(() -> handle(request, exchange, early)), S3Errors::outcome)
+                    exchange, () -> BucketCacheTree.during(() -> handle(request, exchange, early)), S3Errors::outcome)
                     .header(REQUEST_ID, exchange.id());
-        } catch (S3Exception refused) {
-            throw refused.withHeader(REQUEST_ID.toString(), exchange.id());
+        } catch (S3Exception rejected) {
+            throw rejected.withHeader(REQUEST_ID.toString(), exchange.id());
         }
     }
 
@@ -114,57 +114,57 @@ final class S3Gateway implements BlockingHandler {
         ObjectAddress address = services.hosts.target(request);
         exchange.target(address);
         if (request.method().equals(HttpMethod.OPTIONS)) return cors.preflight(request, address.bucket());
-        Map<String, String> forPages = cors.headers(request, address.bucket());
-        early.describe(head -> forPages.forEach(head::header));
+        Map<String, String> corsHeaders = cors.headers(request, address.bucket());
+        early.describe(head -> corsHeaders.forEach(head::header));
         try {
             Response response = respond(request, address, exchange, early);
-            forPages.forEach(response::header);
+            corsHeaders.forEach(response::header);
             return response;
-        } catch (S3Exception refused) {
-            forPages.forEach(refused::withHeader);
-            throw refused.status() == 403 ? withRegion(refused, address.bucket()) : refused;
+        } catch (S3Exception rejected) {
+            corsHeaders.forEach(rejected::withHeader);
+            throw rejected.status() == 403 ? withRegion(rejected, address.bucket()) : rejected;
         }
     }
 
     /**
      * Adds the bucket's region to an error. Clients discover it by sending an unsigned request and reading the denial.
      */
-    private S3Exception withRegion(S3Exception refused, String bucket) throws IOException {
+    private S3Exception withRegion(S3Exception rejected, String bucket) throws IOException {
         services.objects.findBucket(bucket).map(BucketConfiguration::region)
-                .ifPresent(region -> refused.withHeader("x-amz-bucket-region", region));
-        return refused;
+                .ifPresent(region -> rejected.withHeader("x-amz-bucket-region", region));
+        return rejected;
     }
 
     private Response respond(Request request, ObjectAddress address, RequestContext exchange, EarlyResponse early) throws Exception {
         QueryParameters parameters = QueryParameters.parse(request.rawQuery());
-        parameters.requireOnce();
-        if (services.iam().isPresent() && IamCalls.isOne(request, address)) {
-            return services.iam().get().respond(request, parameters, exchange, withoutKey(request), isOpen(request));
+        parameters.requireNoDuplicates();
+        if (services.iam().isPresent() && IamCalls.matches(request, address)) {
+            return services.iam().get().respond(request, parameters, exchange, unsignedIdentity(request), isOpen(request));
         }
         Sender sender = authenticator.authenticate(request, address, parameters, isOpen(request));
         PresignedHeaders.apply(request, parameters);
-        Identity caller = sender.identity().orElseGet(() -> withoutKey(request));
+        Identity caller = sender.identity().orElseGet(() -> unsignedIdentity(request));
         S3Operation operation = OperationTable.find(request, address, parameters);
         exchange.operation(operation, sender.identity());
         services.limits.enter(request, operation.action(), address.bucket());
         // The permission check and the handler read the bucket too, so this lookup is free.
         exchange.settings(services.objects.findBucket(address.bucket()));
-        UnsupportedHeaders.refuse(request);
+        UnsupportedHeaders.reject(request);
         boolean isAnonymous = sender.identity().isEmpty() && caller != LOCAL;
         if (isAnonymous && parameters.names().stream().anyMatch(name -> name.startsWith("response-"))) {
             throw S3Error.INVALID_REQUEST.failure("Request specific response headers cannot be used for anonymous GET requests.");
         }
         RequestDocument body = new RequestDocument(request, sender.payload(), operation);
-        Permissions permissions = new NotedPermissions(
-                access.of(request, parameters, body, caller, isAnonymous), caller, isAnonymous, exchange::why);
-        boolean mayMakeBucket = STORING.contains(operation) && caller.isAdministrator()
+        Permissions permissions = new RecordingPermissions(
+                access.of(request, parameters, body, caller, isAnonymous), caller, isAnonymous, exchange::denialReason);
+        boolean mayCreateBucket = UPLOAD_OPERATIONS.contains(operation) && caller.isAdministrator()
                 && permissions.allow(S3Operation.CREATE_BUCKET, address.bucket(), "");
-        if (mayMakeBucket) services.missing.provide(address.bucket(), caller);
-        if (operation == S3Operation.DELETE_OBJECTS) permissions = noting(permissions, exchange);
+        if (mayCreateBucket) services.missing.provide(address.bucket(), caller);
+        if (operation == S3Operation.DELETE_OBJECTS) permissions = auditDeletions(permissions, exchange);
         // These operations check permissions themselves, per key or for the form's signer.
         if (operation != S3Operation.DELETE_OBJECTS && operation != S3Operation.POST_OBJECT) {
-            S3Operation asked = operation.ofVersion(parameters.text("versionId"));
-            permissions.require(asked, request.headers(), address.bucket(), address.key());
+            S3Operation effective = operation.ofVersion(parameters.text("versionId"));
+            permissions.require(effective, request.headers(), address.bucket(), address.key());
         }
         S3Call call = new S3Call(
                 request, address, parameters, caller, isAnonymous, permissions, sender.payload(), body, early);
@@ -179,13 +179,13 @@ final class S3Gateway implements BlockingHandler {
      * notifications.
      */
     private static Optional<EventOrigin> origin(RequestContext exchange, S3Operation operation, Identity caller) {
-        boolean tells = exchange.settings().filter(bucket -> bucket.containsExtended(EventRule.ATTRIBUTE)).isPresent();
-        Optional<EventType> type = tells ? EventOrigin.typeOf(operation) : Optional.empty();
+        boolean hasNotifications = exchange.settings().filter(bucket -> bucket.containsExtended(EventRule.ATTRIBUTE)).isPresent();
+        Optional<EventType> type = hasNotifications ? EventOrigin.typeOf(operation) : Optional.empty();
         return type.map(found -> new EventOrigin(found, exchange.id(), BucketHosts.client(exchange.request()), caller.name()));
     }
 
     /** Records for the audit log the keys that a batch delete is allowed to delete. */
-    private static Permissions noting(Permissions permissions, RequestContext exchange) {
+    private static Permissions auditDeletions(Permissions permissions, RequestContext exchange) {
         return (operation, bucket, key) -> {
             boolean isAllowed = permissions.allow(operation, bucket, key);
             if (isAllowed) exchange.deletion(key);
@@ -193,8 +193,8 @@ final class S3Gateway implements BlockingHandler {
         };
     }
 
-    private Identity withoutKey(Request request) {
-        return isOpen(request) ? LOCAL : identities.get().anonymous().orElse(STRANGER);
+    private Identity unsignedIdentity(Request request) {
+        return isOpen(request) ? LOCAL : identities.get().anonymous().orElse(ANONYMOUS);
     }
 
     private boolean isOpen(Request request) {

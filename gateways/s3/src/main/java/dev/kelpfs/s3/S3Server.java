@@ -52,7 +52,7 @@ import dev.kelpfs.s3.monitoring.AuditLog;
 import dev.kelpfs.s3.monitoring.AuditTargets;
 import dev.kelpfs.s3.monitoring.BucketSizes;
 import dev.kelpfs.s3.monitoring.Monitor;
-import dev.kelpfs.s3.monitoring.RefusedRequests;
+import dev.kelpfs.s3.monitoring.RejectedRequests;
 import dev.kelpfs.s3.multipart.Completion;
 import dev.kelpfs.s3.multipart.MultipartHandlers;
 import dev.kelpfs.s3.multipart.PartCopy;
@@ -66,13 +66,13 @@ import dev.kelpfs.s3.notification.TopicCalls;
 import dev.kelpfs.s3.notification.Topics;
 import dev.kelpfs.s3.object.AttributeHandler;
 import dev.kelpfs.s3.object.BatchDeletion;
-import dev.kelpfs.s3.object.Copying;
-import dev.kelpfs.s3.object.Deletion;
+import dev.kelpfs.s3.object.CopyHandler;
+import dev.kelpfs.s3.object.DeleteHandler;
 import dev.kelpfs.s3.object.ObjectHandlers;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.ObjectWriter;
-import dev.kelpfs.s3.object.Renaming;
-import dev.kelpfs.s3.object.Restoration;
+import dev.kelpfs.s3.object.RenameHandler;
+import dev.kelpfs.s3.object.RestoreHandler;
 import dev.kelpfs.s3.object.TagHandlers;
 import dev.kelpfs.s3.object.UploadAttributes;
 import dev.kelpfs.s3.operation.S3Handler;
@@ -88,12 +88,12 @@ import dev.kelpfs.s3.setting.EncryptionHandlers;
 import dev.kelpfs.s3.setting.LockHandlers;
 import dev.kelpfs.s3.setting.PolicyHandlers;
 import dev.kelpfs.s3.setting.PublicAccessHandlers;
-import dev.kelpfs.s3.setting.UnchangedSettings;
+import dev.kelpfs.s3.setting.FixedSettings;
 import dev.kelpfs.s3.setting.VersioningHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.FormSignatures;
 import dev.kelpfs.s3.signature.SignedTargets;
-import dev.kelpfs.s3.store.BucketReads;
+import dev.kelpfs.s3.store.BucketCacheTree;
 import dev.kelpfs.s3.store.FileModeTree;
 import dev.kelpfs.s3.store.S3FileTree;
 import dev.kelpfs.serving.CertificateRefresh;
@@ -162,9 +162,9 @@ public final class S3Server implements AutoCloseable {
                 server.onReload(() -> calls.replaceBy(server.access().calls()));
                 server.addPart(remote);
                 BucketSizes.register(environment.metrics(), server.channels(), remote.masters(), environment.ticker());
-                KelpClient asking = server.addPart(KelpClient.connect(ClientOptions.of(remote.masters()).askingOnce().withTls(tls)));
+                KelpClient probeClient = server.addPart(KelpClient.connect(ClientOptions.of(remote.masters()).withSingleAttempt().withTls(tls)));
                 wire(server, config, tree, identities, Optional.empty(),
-                        new ClusterReadiness(asking, server.channels(), environment.ticker()));
+                        new ClusterReadiness(probeClient, server.channels(), environment.ticker()));
                 ClientOptions masters = ClientOptions.of(remote.masters()).withTls(tls);
                 server.addPart(ClusterVolumeMap.follow(masters, "s3", server.address().withBothPorts(), server.channels()));
             }), identities);
@@ -177,7 +177,7 @@ public final class S3Server implements AutoCloseable {
     private static FileTree wrap(FileTree files, S3Config config) {
         FileTree own = new S3FileTree(files);
         int mode = config.options().fileMode();
-        FileTree cached = new BucketReads(mode == FileModeTree.USUAL ? own : new FileModeTree(own, mode));
+        FileTree cached = new BucketCacheTree(mode == FileModeTree.DEFAULT_MODE ? own : new FileModeTree(own, mode));
         return new QuotaFileTree(new OriginFileTree(cached));
     }
 
@@ -188,7 +188,7 @@ public final class S3Server implements AutoCloseable {
      * @param readiness returns the reason why no object data can be served, or empty if some can
      */
     private static void wire(
-            ServerBuilder server, S3Config config, FileTree files, StoredIdentities identities, Optional<LocalFiles> here,
+            ServerBuilder server, S3Config config, FileTree files, StoredIdentities identities, Optional<LocalFiles> localFiles,
             Supplier<Optional<String>> readiness)
             throws IOException {
         ObjectTree tree = new ObjectTree(files, server.environment().clock(), server.environment().random());
@@ -204,13 +204,13 @@ public final class S3Server implements AutoCloseable {
         BucketSettings settings = new BucketSettings(tree);
         Topics topics = new Topics(files, identities, server.environment().clock());
         RequestLimits limits = RequestLimits.open(files);
-        Optional<AuditLog> audit = config.audit().map(wanted -> server.addPart(AuditTargets.start(
-                wanted, server.environment().disk(), server.environment().clock(), config.server().ip())));
+        Optional<AuditLog> audit = config.audit().map(auditSettings -> server.addPart(AuditTargets.start(
+                auditSettings, server.environment().disk(), server.environment().clock(), config.server().ip())));
         AccessLogs accessLogs = server.addPart(AccessLogs.start(
                 tree, new UploadAttributes(tree, new AclRequests(identities), server.environment().clock()), encryption,
                 server.environment().clock(), server.environment().ticker(), server.environment().random()));
         Monitor monitor = new Monitor(server.environment().metrics(), server.environment().ticker(), audit,
-                List.of(accessLogs, server.addPart(RefusedRequests.start(files, server.environment().clock()))));
+                List.of(accessLogs, server.addPart(RejectedRequests.start(files, server.environment().clock()))));
         CorsHandlers cors = new CorsHandlers(settings, config.options().allowedOrigins());
         server.addPart(LifecycleRun.start(
                 tree, server.environment().clock(), server.environment().ticker(), config.options().lifecycleDay()));
@@ -220,25 +220,25 @@ public final class S3Server implements AutoCloseable {
                 objectHandlers(tree, identities, buckets, access, encryption, server.environment()));
         handlers.putAll(settingHandlers(tree, settings, cors, identities, topics, config.events()));
         handlers.putAll(versionHandlers(tree, settings, server.environment()));
-        handlers.putAll(unchangedSettings(new UnchangedSettings(settings)));
+        handlers.putAll(unchangedSettings(new FixedSettings(settings)));
         handlers.putAll(new EncryptionHandlers(settings, encryption).all());
         NotificationStreams streams = new NotificationStreams(settings, files, server.environment().ticker());
         handlers.put(S3Operation.LISTEN_BUCKET_NOTIFICATION, streams::listen);
         S3Gateway.Services services = new S3Gateway.Services(
                 config.hosts(), limits, new UploadLimits(config.options().transfers()),
-                new LongRequests(config.options().transfers().silence(), new S3Errors(server.requestIds(), config.hosts())),
-                server.requestIds(), monitor, config.options().createsBuckets() ? buckets::provide : (bucket, owner) -> { }, tree,
+                new LongRequests(config.options().transfers().keepAliveInterval(), new S3Errors(server.requestIds(), config.hosts())),
+                server.requestIds(), monitor, config.options().createsBuckets() ? buckets::createIfMissing : (bucket, owner) -> { }, tree,
                 iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
-        server.addPart(identities.uses().keep(server.address().http(), server.environment().ticker()));
+        server.addPart(identities.uses().startFlushing(server.address().http(), server.environment().ticker()));
         S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers);
-        Optional<SmallRequests.Memory> memory = here.flatMap(local -> local.local()
+        Optional<SmallRequests.Memory> memory = localFiles.flatMap(local -> local.local()
                 .map(volumes -> new SmallRequests.Memory(local, volumes, config.hosts(), tree)));
         BlockingHandler all = new MinioPaths(tree, config.hosts(), request -> ready(files, readiness), gateway);
         Routes.Builder routes = Routes.builder().fallback(new SmallRequests(all, limits, config.options().proxies(), memory));
         HEALTH.forEach(path -> routes.get(path, exchange -> exchange.respond(Response.of(200))));
         routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, readiness)));
-        for (String bucket : config.buckets()) buckets.provide(bucket);
-        listen(server, config, new RequestEnds(server.requestIds(), limits, accessLogs), routes.build());
+        for (String bucket : config.buckets()) buckets.createIfMissing(bucket);
+        listen(server, config, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
         // Closed before the listeners, which wait for responses to finish.
         server.addPart(streams);
         // The server's address is known from this point.
@@ -268,9 +268,9 @@ public final class S3Server implements AutoCloseable {
     private static Optional<IamCalls> iamCalls(
             S3Config config, FileTree files, StoredIdentities identities, Authenticator authenticator, Authorizer access, Topics topics,
             ServerEnvironment environment) {
-        IamApi.Access offered = config.options().iam();
-        if (offered == IamApi.Access.NONE) return Optional.empty();
-        IamApi api = new IamApi(files, identities, environment.clock(), environment.random(), offered == IamApi.Access.READS,
+        IamApi.Access iamAccess = config.options().iam();
+        if (iamAccess == IamApi.Access.NONE) return Optional.empty();
+        IamApi api = new IamApi(files, identities, environment.clock(), environment.random(), iamAccess == IamApi.Access.READS,
                 S3Operation::kindOf, new ProviderTokens(WebDocuments.online(), environment.clock()));
         return Optional.of(new IamCalls(api, new TopicCalls(topics), authenticator, access, environment.clock()));
     }
@@ -280,13 +280,13 @@ public final class S3Server implements AutoCloseable {
                 .filter(own -> own.port() == 0 || own.port() == request.localAddress().getPort()).isPresent());
     }
 
-    private static void listen(ServerBuilder server, S3Config config, RequestEnds ends, Routes routes) throws IOException {
+    private static void listen(ServerBuilder server, S3Config config, RequestObserver observer, Routes routes) throws IOException {
         Optional<S3Config.Https> https = config.https();
         HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.options().transfers().idle());
         UnaryOperator<HttpServerOptions> common = options -> options.withTimeouts(timeouts)
-                .withErrors(new S3Errors(server.requestIds(), config.hosts())).withObserver(ends)
+                .withErrors(new S3Errors(server.requestIds(), config.hosts())).withObserver(observer)
                 // Mutations are signed, so cross-site pages cannot forge them on behalf of their visitors.
-                .withChangesFrom(origin -> true);
+                .withAllowedOrigins(origin -> true);
         if (https.isEmpty()) {
             server.http(routes, common);
         } else {
@@ -302,7 +302,7 @@ public final class S3Server implements AutoCloseable {
     private static Map<S3Operation, S3Handler> settingHandlers(
             ObjectTree tree, BucketSettings settings, CorsHandlers cors, StoredIdentities identities, Topics topics,
             EventTargets events) {
-        AclHandlers lists = new AclHandlers(settings, tree, new AclRequests(identities));
+        AclHandlers acls = new AclHandlers(settings, tree, new AclRequests(identities));
         PolicyHandlers policies = new PolicyHandlers(settings);
         BucketTagHandlers tags = new BucketTagHandlers(settings);
         LifecycleHandlers lifecycle = new LifecycleHandlers(settings);
@@ -323,10 +323,10 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.GET_BUCKET_LIFECYCLE, lifecycle::get),
                 entry(S3Operation.PUT_BUCKET_LIFECYCLE, lifecycle::put),
                 entry(S3Operation.DELETE_BUCKET_LIFECYCLE, lifecycle::delete),
-                entry(S3Operation.GET_BUCKET_ACL, lists::ofBucket),
-                entry(S3Operation.PUT_BUCKET_ACL, lists::putOfBucket),
-                entry(S3Operation.GET_OBJECT_ACL, lists::ofObject),
-                entry(S3Operation.PUT_OBJECT_ACL, lists::putOfObject),
+                entry(S3Operation.GET_BUCKET_ACL, acls::getBucketAcl),
+                entry(S3Operation.PUT_BUCKET_ACL, acls::putBucketAcl),
+                entry(S3Operation.GET_OBJECT_ACL, acls::getObjectAcl),
+                entry(S3Operation.PUT_OBJECT_ACL, acls::putObjectAcl),
                 entry(S3Operation.GET_BUCKET_POLICY, policies::get),
                 entry(S3Operation.GET_BUCKET_POLICY_STATUS, policies::status),
                 entry(S3Operation.PUT_BUCKET_POLICY, policies::put),
@@ -342,12 +342,12 @@ public final class S3Server implements AutoCloseable {
     private static Map<S3Operation, S3Handler> versionHandlers(ObjectTree tree, BucketSettings settings, ServerEnvironment environment) {
         VersioningHandlers versioning = new VersioningHandlers(settings);
         LockHandlers locks = new LockHandlers(settings, tree, environment.clock());
-        Deletion deletion = new Deletion(tree, environment.clock());
+        DeleteHandler deletion = new DeleteHandler(tree, environment.clock());
         return Map.ofEntries(
                 entry(S3Operation.GET_BUCKET_VERSIONING, versioning::get),
                 entry(S3Operation.PUT_BUCKET_VERSIONING, versioning::put),
-                entry(S3Operation.GET_BUCKET_OBJECT_LOCK, locks::ofBucket),
-                entry(S3Operation.PUT_BUCKET_OBJECT_LOCK, locks::putOfBucket),
+                entry(S3Operation.GET_BUCKET_OBJECT_LOCK, locks::getConfiguration),
+                entry(S3Operation.PUT_BUCKET_OBJECT_LOCK, locks::putConfiguration),
                 entry(S3Operation.GET_OBJECT_RETENTION, locks::retention),
                 entry(S3Operation.PUT_OBJECT_RETENTION, locks::putRetention),
                 entry(S3Operation.GET_OBJECT_LEGAL_HOLD, locks::hold),
@@ -356,17 +356,17 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.DELETE_OBJECTS, new BatchDeletion(tree, deletion)::handle));
     }
 
-    private static Map<S3Operation, S3Handler> unchangedSettings(UnchangedSettings settings) {
+    private static Map<S3Operation, S3Handler> unchangedSettings(FixedSettings settings) {
         return Map.ofEntries(
                 entry(S3Operation.GET_BUCKET_ACCELERATE, settings.empty("AccelerateConfiguration")),
                 entry(S3Operation.GET_BUCKET_WEBSITE, settings.missing(S3Error.NO_SUCH_WEBSITE_CONFIGURATION)),
                 entry(S3Operation.GET_BUCKET_REPLICATION, settings.missing(S3Error.NO_REPLICATION_CONFIGURATION)),
                 entry(S3Operation.DELETE_BUCKET_WEBSITE, settings::delete),
                 entry(S3Operation.DELETE_BUCKET_REPLICATION, settings::delete),
-                entry(S3Operation.GET_BUCKET_ANALYTICS, settings.noneOfMany("ListBucketAnalyticsConfigurationResult")),
-                entry(S3Operation.GET_BUCKET_INVENTORY, settings.noneOfMany("ListInventoryConfigurationsResult")),
-                entry(S3Operation.GET_BUCKET_METRICS, settings.noneOfMany("ListMetricsConfigurationsResult")),
-                entry(S3Operation.GET_BUCKET_INTELLIGENT_TIERING, settings.noneOfMany("ListBucketIntelligentTieringConfigurationsOutput")),
+                entry(S3Operation.GET_BUCKET_ANALYTICS, settings.emptyList("ListBucketAnalyticsConfigurationResult")),
+                entry(S3Operation.GET_BUCKET_INVENTORY, settings.emptyList("ListInventoryConfigurationsResult")),
+                entry(S3Operation.GET_BUCKET_METRICS, settings.emptyList("ListMetricsConfigurationsResult")),
+                entry(S3Operation.GET_BUCKET_INTELLIGENT_TIERING, settings.emptyList("ListBucketIntelligentTieringConfigurationsOutput")),
                 entry(S3Operation.GET_REQUEST_PAYMENT, settings::payer),
                 entry(S3Operation.PUT_REQUEST_PAYMENT, settings::putPayer));
     }
@@ -374,9 +374,9 @@ public final class S3Server implements AutoCloseable {
     private static Map<S3Operation, S3Handler> objectHandlers(
             ObjectTree tree, StoredIdentities identities, BucketHandlers buckets, Authorizer access, Encryption encryption,
             ServerEnvironment environment) {
-        AclRequests lists = new AclRequests(identities);
-        UploadAttributes attributes = new UploadAttributes(tree, lists, environment.clock());
-        ListingHandlers listings = new ListingHandlers(tree, lists);
+        AclRequests acls = new AclRequests(identities);
+        UploadAttributes attributes = new UploadAttributes(tree, acls, environment.clock());
+        ListingHandlers listings = new ListingHandlers(tree, acls);
         ObjectWriter writer = new ObjectWriter(tree, environment.clock());
         ObjectHandlers objects = new ObjectHandlers(tree, writer, attributes, encryption, environment.random());
         ExpirationHeader expiration = new ExpirationHeader(tree);
@@ -384,7 +384,7 @@ public final class S3Server implements AutoCloseable {
         PartWriter parts = new PartWriter(tree, environment.clock(), encryption);
         MultipartHandlers uploads = new MultipartHandlers(
                 tree, parts, attributes, encryption, environment.clock(), environment.random());
-        UploadListings uploadListings = new UploadListings(tree, lists);
+        UploadListings uploadListings = new UploadListings(tree, acls);
         return Map.ofEntries(
                 entry(S3Operation.LIST_BUCKETS, buckets::list),
                 entry(S3Operation.CREATE_BUCKET, buckets::create),
@@ -393,16 +393,16 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.GET_BUCKET_LOCATION, buckets::location),
                 entry(S3Operation.LIST_OBJECTS, listings::list),
                 entry(S3Operation.LIST_OBJECTS_V2, listings::listV2),
-                entry(S3Operation.LIST_OBJECT_VERSIONS, new VersionListing(tree, lists)::handle),
+                entry(S3Operation.LIST_OBJECT_VERSIONS, new VersionListing(tree, acls)::handle),
                 entry(S3Operation.GET_OBJECT_ATTRIBUTES, new AttributeHandler(tree)::handle),
                 entry(S3Operation.GET_OBJECT, expiration.addTo(objects::get)),
                 entry(S3Operation.PUT_OBJECT, expiration.addTo(objects::put)),
                 entry(S3Operation.GET_OBJECT_TAGGING, tags::get),
                 entry(S3Operation.PUT_OBJECT_TAGGING, tags::put),
                 entry(S3Operation.DELETE_OBJECT_TAGGING, tags::delete),
-                entry(S3Operation.COPY_OBJECT, expiration.addTo(new Copying(tree, writer, attributes, encryption)::handle)),
-                entry(S3Operation.RENAME_OBJECT, new Renaming(tree)::handle),
-                entry(S3Operation.RESTORE_OBJECT, new Restoration(tree)::handle),
+                entry(S3Operation.COPY_OBJECT, expiration.addTo(new CopyHandler(tree, writer, attributes, encryption)::handle)),
+                entry(S3Operation.RENAME_OBJECT, new RenameHandler(tree)::handle),
+                entry(S3Operation.RESTORE_OBJECT, new RestoreHandler(tree)::handle),
                 entry(S3Operation.POST_OBJECT, new FormUpload(
                         writer, attributes, new FormSignatures(new CurrentKeys(identities)), access, environment.clock(), tree,
                         encryption)::handle),
@@ -417,7 +417,7 @@ public final class S3Server implements AutoCloseable {
     }
 
     /** Adds a request ID to responses that lack one, and finishes per-request accounting. */
-    private record RequestEnds(RequestIds ids, RequestLimits limits, AccessLogs accessLogs) implements ExchangeObserver {
+    private record RequestObserver(RequestIds ids, RequestLimits limits, AccessLogs accessLogs) implements ExchangeObserver {
         @Override
         public void responding(Request request, Response response) {
             if (response.header(S3Gateway.REQUEST_ID).isEmpty()) response.header(S3Gateway.REQUEST_ID, ids.next());

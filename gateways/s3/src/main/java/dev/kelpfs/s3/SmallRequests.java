@@ -5,7 +5,7 @@ import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.MemoryReads;
 import dev.kelpfs.filesystem.MemoryReads.SmallFile;
-import dev.kelpfs.filesystem.MemoryReads.WouldWaitException;
+import dev.kelpfs.filesystem.MemoryReads.WouldBlockException;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.EventLoopHandler;
@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxies proxies, Optional<Memory> memory)
         implements EventLoopHandler {
-    private static final int COLLECTED_BYTES = 64 << 10;
+    private static final int MAX_BUFFERED_BYTES = 64 << 10;
     private static final int OK = 200;
 
     /** A filer and a volume server in this process. */
@@ -40,11 +40,11 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         Optional<MemoryReads> reads(Request request) throws IOException {
             try {
                 ObjectAddress address = hosts.target(request);
-                boolean isPossible = address.hasKey() && address.hasBucket() && !address.bucket().startsWith(".");
-                if (!isPossible) return Optional.empty();
+                boolean isValid = address.hasKey() && address.hasBucket() && !address.bucket().startsWith(".");
+                if (!isValid) return Optional.empty();
                 EntryPath path = objects.path(address);
                 return files.findNow(path).map(entry -> new MemoryReads(path, entry));
-            } catch (S3Exception | EntryPathException impossible) {
+            } catch (S3Exception | EntryPathException invalid) {
                 // Let the gateway reject it, so that it is counted and logged like any other request.
                 return Optional.empty();
             }
@@ -61,21 +61,21 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         }
         long bytes = request.contentLength();
         // A client waiting for 100 Continue must be rejected before it sends its body.
-        boolean isCollected = bytes > 0 && bytes <= COLLECTED_BYTES && !request.headers().contains(HttpHeaderNames.EXPECT)
+        boolean isCollected = bytes > 0 && bytes <= MAX_BUFFERED_BYTES && !request.headers().contains(HttpHeaderNames.EXPECT)
                 && !exchange.shouldStreamRequest();
-        if (isCollected) exchange.collect(COLLECTED_BYTES, _ -> handleCollected(exchange));
+        if (isCollected) exchange.collect(MAX_BUFFERED_BYTES, _ -> handleCollected(exchange));
         else exchange.offload(gateway);
     }
 
     private void handleCollected(Exchange exchange) {
-        if (memory.isPresent() && IamCalls.isOfSts(exchange.request())) {
+        if (memory.isPresent() && IamCalls.isStsCall(exchange.request())) {
             try {
                 exchange.respond(new MemoryReads().during(() -> gateway.handle(exchange.request())));
                 return;
-            } catch (WouldWaitException unknown) {
+            } catch (WouldBlockException wouldBlock) {
                 // Retry on a thread that may block.
-            } catch (Exception refused) {
-                exchange.fail(refused);
+            } catch (Exception rejected) {
+                exchange.fail(rejected);
                 return;
             }
         }
@@ -95,7 +95,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         Response response;
         try {
             response = reads.during(() -> gateway.handle(exchange.request()));
-        } catch (WouldWaitException unknown) {
+        } catch (WouldBlockException wouldBlock) {
             limits.leave(exchange.request());
             return false;
         }

@@ -112,8 +112,8 @@ class AccessTest {
         try {
             action.run();
             return 200;
-        } catch (S3Exception refused) {
-            return refused.statusCode();
+        } catch (S3Exception denied) {
+            return denied.statusCode();
         }
     }
 
@@ -125,7 +125,7 @@ class AccessTest {
     }
 
     @Test
-    void aWrongSignatureIsExplained() throws Exception {
+    void explainsSignatureMismatch() throws Exception {
         String url = "/any?X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=%s%%2F20200101%%2Fus-east-1%%2Fs3%%2Faws4_request"
                 + "&X-Amz-Date=20200101T000000Z&X-Amz-Expires=60&X-Amz-SignedHeaders=host&X-Amz-Signature=0";
         assertThat(send("GET", url.formatted("ANNA"), "").body()).contains("<Expires>2020-01-01T00:01:00Z</Expires>", "<ServerTime>");
@@ -138,7 +138,7 @@ class AccessTest {
     }
 
     @Test
-    void whoMayMakeBucketsOwnsThem() {
+    void creatorOwnsBucket() {
         try (S3Client dora = client("DORA", "secret-of-dora")) {
             dora.createBucket(request -> request.bucket("doras"));
             dora.putObject(request -> request.bucket("doras").key("k"), RequestBody.fromString("x"));
@@ -158,7 +158,7 @@ class AccessTest {
     }
 
     @Test
-    void aListOfBucketsShowsThoseOfTheCaller() throws Exception {
+    void listBucketsShowsCallersBuckets() throws Exception {
         anna.createBucket(request -> request.bucket("annas-own"));
         try (S3Client lena = client("LENA", "secret-of-lena"); S3Client otto = client("OTTO", "secret-of-otto")) {
             lena.createBucket(request -> request.bucket("lenas-own"));
@@ -172,14 +172,14 @@ class AccessTest {
     }
 
     @Test
-    void whoHasNoRightsMakesNoBuckets() {
+    void userWithoutPermissionsCannotCreateBuckets() {
         try (S3Client none = client("NONE", "secret-of-none")) {
             assertThat(statusOf(() -> none.createBucket(request -> request.bucket("from-nothing")))).isEqualTo(403);
         }
     }
 
     @Test
-    void conditionsOfPoliciesHoldForOwnersToo() {
+    void policyConditionsApplyToOwners() {
         try (S3Client emil = client("EMIL", "secret-of-emil")) {
             emil.createBucket(request -> request.bucket("emils"));
             emil.putObject(request -> request.bucket("emils").key("k"), RequestBody.fromString("x"));
@@ -190,7 +190,7 @@ class AccessTest {
     }
 
     @Test
-    void whatHeadersAskForNeedsItsOwnPermission() {
+    void headerOptionsRequireSeparatePermissions() {
         anna.createBucket(request -> request.bucket("several"));
         anna.putObject(request -> request.bucket("several").key("tagged").tagging("a=1"), RequestBody.fromString("x"));
         allowBen("several", "\"s3:PutObject\", \"s3:GetObject\"");
@@ -227,7 +227,7 @@ class AccessTest {
     }
 
     @Test
-    void aServiceAccountDoesNoMoreThanItsActionsWhoeverAllowsIt() {
+    void serviceAccountIsLimitedToItsActions() {
         anna.createBucket(request -> request.bucket("shared"));
         anna.putObject(request -> request.bucket("shared").key("k"), RequestBody.fromString("x"));
         allowBen("shared", "\"s3:GetObject\"");
@@ -242,7 +242,7 @@ class AccessTest {
 
     /** A stolen backup application key must not allow reading older backups. */
     @Test
-    void whoMayOnlyWriteCannotReadItsOwnObjects() {
+    void writeOnlyUserCannotReadOwnObjects() {
         anna.createBucket(request -> request.bucket("inbox"));
         try (S3Client drop = client("DROP", "secret-of-drop")) {
             drop.putObject(request -> request.bucket("inbox").key("k"), RequestBody.fromString("x"));
@@ -254,7 +254,7 @@ class AccessTest {
      * A proxy forwards {@code /storage/bucket/key} as {@code /bucket/key} and passes the original address in headers.
      */
     @Test
-    void clientsSignTheAddressOfTheProxy() throws Exception {
+    void verifiesSignatureAgainstProxyAddress() throws Exception {
         anna.createBucket(request -> request.bucket("proxied"));
         anna.putObject(request -> request.bucket("proxied").key("a b"), RequestBody.fromString("x"));
         URI asSigned;
@@ -268,21 +268,21 @@ class AccessTest {
                     .url().toURI();
         }
         assertThat(asSigned.getRawPath()).isEqualTo("/storage/proxied/a%20b");
-        String passedOn = "/proxied/a%20b?" + asSigned.getRawQuery();
+        String forwarded = "/proxied/a%20b?" + asSigned.getRawQuery();
 
-        assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/storage").body())
+        assertThat(send("GET", forwarded, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/storage").body())
                 .isEqualTo("x");
         anna.createBucket(request -> request.bucket("storage"));
-        assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/storage").statusCode())
+        assertThat(send("GET", forwarded, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/storage").statusCode())
                 .as("the URL could refer to an object in the bucket named storage").isEqualTo(403);
         anna.deleteBucket(request -> request.bucket("storage"));
-        assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org").statusCode()).isEqualTo(403);
-        assertThat(send("GET", passedOn, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/other").statusCode())
+        assertThat(send("GET", forwarded, "", "X-Forwarded-Host", "files.example.org").statusCode()).isEqualTo(403);
+        assertThat(send("GET", forwarded, "", "X-Forwarded-Host", "files.example.org", "X-Forwarded-Prefix", "/other").statusCode())
                 .isEqualTo(403);
     }
 
     @Test
-    void policiesSeeTheAddressOfTheClientBehindAProxy() throws Exception {
+    void policiesSeeClientAddressBehindProxy() throws Exception {
         anna.createBucket(request -> request.bucket("office"));
         anna.putObject(request -> request.bucket("office").key("k"), RequestBody.fromString("x"));
         anna.putBucketPolicy(request -> request.bucket("office").policy("""
@@ -293,16 +293,16 @@ class AccessTest {
     }
 
     @Test
-    void whatIsPublicIsReadWithoutAKey() throws Exception {
+    void allowsAnonymousReadsOfPublicResources() throws Exception {
         anna.createBucket(request -> request.bucket("lists"));
         anna.putObject(request -> request.bucket("lists").key("open").acl(ObjectCannedACL.PUBLIC_READ), RequestBody.fromString("o"));
         anna.putObject(request -> request.bucket("lists").key("shut"), RequestBody.fromString("s"));
 
         assertThat(send("GET", "/lists/open", "").body()).isEqualTo("o");
         assertThat(send("GET", "/lists/shut", "").statusCode()).isEqualTo(403);
-        HttpResponse<String> refused = send("GET", "/lists", "");
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.headers().firstValue("x-amz-bucket-region")).as("clients probe the region anonymously").contains("us-east-1");
+        HttpResponse<String> denied = send("GET", "/lists", "");
+        assertThat(denied.statusCode()).isEqualTo(403);
+        assertThat(denied.headers().firstValue("x-amz-bucket-region")).as("clients probe the region anonymously").contains("us-east-1");
         anna.putBucketAcl(request -> request.bucket("lists").acl(BucketCannedACL.PUBLIC_READ));
         assertThat(send("GET", "/lists", "").statusCode()).isEqualTo(200);
         assertThat(send("PUT", "/lists/new", "n").statusCode()).isEqualTo(403);
@@ -314,7 +314,7 @@ class AccessTest {
     }
 
     @Test
-    void aPublicVersionOpensNoOlderOne() throws Exception {
+    void publicVersionDoesNotExposeOlderVersions() throws Exception {
         anna.createBucket(request -> request.bucket("redacted"));
         anna.putObject(request -> request.bucket("redacted").key("k"), RequestBody.fromString("names"));
         anna.putBucketVersioning(request -> request.bucket("redacted").versioningConfiguration(set -> set.status("Enabled")));
@@ -327,7 +327,7 @@ class AccessTest {
 
     /** These policies are meant to allow any caller with one of the account's keys. */
     @Test
-    void whoSignsNothingHasNoNameInPolicies() throws Exception {
+    void anonymousCallerHasNoPrincipalKeys() throws Exception {
         anna.createBucket(request -> request.bucket("staff"));
         anna.putObject(request -> request.bucket("staff").key("k"), RequestBody.fromString("x"));
         for (String condition : new String[] {"aws:PrincipalArn\": \"arn:aws:iam::*:user/*", "aws:username\": \"*", "aws:userid\": \"*",
@@ -342,7 +342,7 @@ class AccessTest {
     }
 
     @Test
-    void aBucketThatBlocksPublicPoliciesRefusesThoseWithoutARealRestriction() {
+    void blockPublicPolicyRejectsUnrestrictedPolicy() {
         anna.createBucket(request -> request.bucket("blocked"));
         anna.putPublicAccessBlock(request -> request.bucket("blocked").publicAccessBlockConfiguration(all -> all.blockPublicPolicy(true)));
         String policy = "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Principal\": \"*\", \"Action\":"
@@ -355,7 +355,7 @@ class AccessTest {
     }
 
     @Test
-    void aPolicyBindsEverybodyAndCanBeTakenBack() {
+    void bucketPolicyAppliesToAllAndCanBeRemoved() {
         anna.createBucket(request -> request.bucket("ruled"));
         anna.putObject(request -> request.bucket("ruled").key("k"), RequestBody.fromString("x"));
         assertThat(statusOf(() -> ben.getObjectAsBytes(request -> request.bucket("ruled").key("k")))).isEqualTo(403);
@@ -375,7 +375,7 @@ class AccessTest {
     }
 
     @Test
-    void pagesOfOtherServersNeedARule() throws Exception {
+    void crossOriginRequestsRequireCorsRule() throws Exception {
         anna.createBucket(request -> request.bucket("pages"));
         anna.putObject(request -> request.bucket("pages").key("k").acl(ObjectCannedACL.PUBLIC_READ), RequestBody.fromString("x"));
         CORSRule rule = CORSRule.builder()
@@ -396,7 +396,7 @@ class AccessTest {
     }
 
     @Test
-    void anAdministratorMayDoEverythingWithBucketsOfOthers() throws Exception {
+    void adminHasFullAccessToOtherUsersBuckets() throws Exception {
         anna.createBucket(request -> request.bucket("hers").objectLockEnabledForBucket(true));
         assertThat(send("GET", "/hers?policyStatus", "").statusCode()).isEqualTo(403);
         assertThat(statusOf(() -> anna.getBucketPolicyStatus(request -> request.bucket("hers")))).isEqualTo(404);
@@ -427,7 +427,7 @@ class AccessTest {
 
     /** HTTP dates cannot go beyond the year 9999. */
     @Test
-    void objectsThatOutliveTheCalendarCanBeRead() {
+    void readsObjectExpiringAfterYear9999() {
         anna.createBucket(request -> request.bucket("eternal"));
         LifecycleRule rule = LifecycleRule.builder().status(ExpirationStatus.ENABLED).filter(filter -> filter.prefix(""))
                 .expiration(end -> end.days(Integer.MAX_VALUE)).build();
@@ -437,7 +437,7 @@ class AccessTest {
     }
 
     @Test
-    void lifecycleRulesDeleteObjectsAndUnfinishedUploads() {
+    void lifecycleRulesDeleteObjectsAndIncompleteUploads() {
         anna.createBucket(request -> request.bucket("expiring"));
         assertThat(statusOf(() -> anna.getBucketLifecycleConfiguration(request -> request.bucket("expiring")))).isEqualTo(404);
         for (String key : new String[] {"logs/1", "photos/1"}) {
@@ -466,7 +466,7 @@ class AccessTest {
      * another operation when a parameter is added.
      */
     @Test
-    void aSignatureCoversWhatSelectsAnOperation() throws Exception {
+    void signatureCoversSubresources() throws Exception {
         anna.createBucket(request -> request.bucket("older"));
         anna.putObject(request -> request.bucket("older").key("k"), RequestBody.fromString("x"));
         long end = Instant.now().plusSeconds(60).getEpochSecond();
@@ -492,7 +492,7 @@ class AccessTest {
     }
 
     @Test
-    void aSignedFormStoresWhatItsPolicyAllows() throws Exception {
+    void enforcesPostPolicy() throws Exception {
         anna.createBucket(request -> request.bucket("forms"));
         assertThat(post("in/${filename}", "hello", "in/", 10).statusCode()).isEqualTo(204);
         assertThat(anna.getObjectAsBytes(request -> request.bucket("forms").key("in/a.txt")).asUtf8String()).isEqualTo("hello");
@@ -502,9 +502,9 @@ class AccessTest {
         assertThat(anna.listObjectsV2(request -> request.bucket("forms")).contents()).hasSize(1);
     }
 
-    private static HttpResponse<String> post(String key, String content, String prefix, int mostBytes) throws Exception {
+    private static HttpResponse<String> post(String key, String content, String prefix, int maxBytes) throws Exception {
         String policy = "{\"expiration\": \"" + Instant.now().plusSeconds(60) + "\", \"conditions\": [{\"bucket\": \"forms\"},"
-                + "[\"starts-with\", \"$key\", \"" + prefix + "\"], [\"content-length-range\", 0, " + mostBytes + "]]}";
+                + "[\"starts-with\", \"$key\", \"" + prefix + "\"], [\"content-length-range\", 0, " + maxBytes + "]]}";
         String encoded = Base64.getEncoder().encodeToString(policy.getBytes(StandardCharsets.UTF_8));
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("key", key);

@@ -62,7 +62,7 @@ import software.amazon.awssdk.services.s3.model.Bucket;
 class AccountTest {
     private static final String FIRST = "111111111111";
     private static final String SECOND = "222222222222";
-    private static final String EVERYTHING =
+    private static final String ALLOW_ALL =
             "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"*\", \"Resource\": \"*\"}]}";
 
     private static S3Cluster cluster;
@@ -86,11 +86,11 @@ class AccountTest {
 
     /** Creates an account the way the {@code s3.account.create} shell command does. */
     private static AwsCredentials account(String number) throws IOException {
-        return stored(dev.kelpfs.wire.iam.Identity.newBuilder().setName(number + "::root").setAccount(Account.newBuilder().setId(number)));
+        return storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName(number + "::root").setAccount(Account.newBuilder().setId(number)));
     }
 
     /** Stores a user with an access key directly, as tools that bypass the IAM API do. */
-    private static AwsCredentials stored(dev.kelpfs.wire.iam.Identity.Builder user) throws IOException {
+    private static AwsCredentials storeUser(dev.kelpfs.wire.iam.Identity.Builder user) throws IOException {
         Credential key = Credential.newBuilder().setAccessKey("AKIA" + user.getName().replace(":", ""))
                 .setSecretKey("secret-" + user.getName()).setStatus("Active").build();
         new IamFiles(cluster.files(), InstantSource.system()).change(transaction -> {
@@ -113,7 +113,7 @@ class AccountTest {
 
     private static AwsCredentials newUser(IamClient iam, String name) {
         iam.createUser(request -> request.userName(name));
-        iam.putUserPolicy(request -> request.userName(name).policyName("all").policyDocument(EVERYTHING));
+        iam.putUserPolicy(request -> request.userName(name).policyName("all").policyDocument(ALLOW_ALL));
         var key = iam.createAccessKey(request -> request.userName(name)).accessKey();
         return AwsBasicCredentials.create(key.accessKeyId(), key.secretAccessKey());
     }
@@ -122,13 +122,13 @@ class AccountTest {
         try {
             action.run();
             return "OK";
-        } catch (AwsServiceException refused) {
-            return refused.awsErrorDetails().errorCode();
+        } catch (AwsServiceException rejected) {
+            return rejected.awsErrorDetails().errorCode();
         }
     }
 
     private static void eventually(Supplier<String> action, String expected) throws InterruptedException {
-        Await.until(expected, Await.LONGEST, () -> action.get().equals(expected));
+        Await.until(expected, Await.MAX_TIMEOUT, () -> action.get().equals(expected));
     }
 
     @Test
@@ -141,7 +141,7 @@ class AccountTest {
             assertThat(other.listUsers().users()).extracting(User::arn).containsExactly("arn:aws:iam::" + SECOND + ":user/anna");
             assertThat(common.listUsers().users()).extracting(User::userName).contains("admin").doesNotContain("anna");
 
-            String policy = own.createPolicy(request -> request.policyName("p").policyDocument(EVERYTHING)).policy().arn();
+            String policy = own.createPolicy(request -> request.policyName("p").policyDocument(ALLOW_ALL)).policy().arn();
             assertThat(outcome(() -> other.getPolicy(request -> request.policyArn(policy)))).isEqualTo("ValidationError");
             assertThat(outcome(() -> common.getPolicy(request -> request.policyArn("arn:aws:iam::000000000000:policy/" + FIRST + ":p"))))
                     .as("the policy's file name in the shared store").isEqualTo("ValidationError");
@@ -154,10 +154,10 @@ class AccountTest {
     }
 
     @Test
-    void toolsGetEverythingInAnAccountAsOneList() throws Exception {
+    void listsAccountAuthorizationDetails() throws Exception {
         try (IamClient own = iam(account("333333333333"))) {
             newUser(own, "dora");
-            String arn = own.createPolicy(request -> request.policyName("shared").policyDocument(EVERYTHING)).policy().arn();
+            String arn = own.createPolicy(request -> request.policyName("shared").policyDocument(ALLOW_ALL)).policy().arn();
             own.createGroup(request -> request.groupName("team"));
             own.attachGroupPolicy(request -> request.groupName("team").policyArn(arn));
             own.addUserToGroup(request -> request.groupName("team").userName("dora"));
@@ -184,7 +184,7 @@ class AccountTest {
     }
 
     @Test
-    void whatIsDoneInABucketOfAnotherAccountNeedsBothSides() throws Exception {
+    void crossAccountAccessRequiresBothPolicies() throws Exception {
         try (IamClient users = iam(second); S3Client root = s3(first); S3Client operators = s3(operator)) {
             AwsCredentials ben = newUser(users, "ben");
             root.createBucket(request -> request.bucket("firsts"));
@@ -210,11 +210,11 @@ class AccountTest {
 
     /** A user without an account uses its name as the account id, which is what identifies owners. */
     @Test
-    void aUserWithTheNumberOfAnAccountIsNoMemberOfIt() throws Exception {
+    void userNamedAfterAccountIdIsNotAMember() throws Exception {
         try (IamClient common = iam(operator); S3Client root = s3(first)) {
             assertThat(outcome(() -> common.createUser(request -> request.userName(FIRST)))).isEqualTo("EntityAlreadyExists");
             root.createBucket(request -> request.bucket("firsts-own"));
-            AwsCredentials key = stored(dev.kelpfs.wire.iam.Identity.newBuilder().setName(FIRST)
+            AwsCredentials key = storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName(FIRST)
                     .addPolicyNames("arn:aws:iam::aws:policy/AmazonS3FullAccess"));
             try (S3Client client = s3(key)) {
                 assertThat(outcome(() -> client.listObjectsV2(request -> request.bucket("firsts-own")))).isEqualTo("InvalidAccessKeyId");
@@ -223,35 +223,35 @@ class AccountTest {
     }
 
     @Test
-    void whatAnOperatorLetsStrangersDoIsNotAboutTheBucketsOfAccounts() throws Exception {
-        try (S3Client root = s3(first); S3Client operators = s3(operator); S3Client strangers = S3Client.builder()
+    void anonymousGrantsExcludeAccountBuckets() throws Exception {
+        try (S3Client root = s3(first); S3Client operators = s3(operator); S3Client anonymous = S3Client.builder()
                 .endpointOverride(cluster.url()).forcePathStyle(true).region(Region.US_EAST_1)
                 .credentialsProvider(AnonymousCredentialsProvider.create()).httpClient(UrlConnectionHttpClient.create()).build()) {
             root.createBucket(request -> request.bucket("firsts-closed"));
             operators.createBucket(request -> request.bucket("commons-open"));
-            stored(dev.kelpfs.wire.iam.Identity.newBuilder().setName("anonymous").addActions("List"));
-            eventually(() -> outcome(() -> strangers.listObjectsV2(request -> request.bucket("commons-open"))), "OK");
-            assertThat(outcome(() -> strangers.listObjectsV2(request -> request.bucket("firsts-closed")))).isEqualTo("AccessDenied");
+            storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName("anonymous").addActions("List"));
+            eventually(() -> outcome(() -> anonymous.listObjectsV2(request -> request.bucket("commons-open"))), "OK");
+            assertThat(outcome(() -> anonymous.listObjectsV2(request -> request.bucket("firsts-closed")))).isEqualTo("AccessDenied");
         }
     }
 
     @Test
-    void aTopicIsMadeOnceAndKeepsItsPolicy() throws Exception {
+    void createTopicIsIdempotentAndKeepsPolicy() throws Exception {
         TopicCalls topics = new TopicCalls(new Topics(cluster.files(), () -> Identities.NONE, InstantSource.system()));
-        assertThat(makeTopic(topics, "")).contains("arn:aws:sns:us-east-1:000000000000:photos");
-        assertThat(makeTopic(topics, "")).as("same topic").contains(":photos");
-        assertThatThrownBy(() -> makeTopic(topics, EVERYTHING.replace("\"Action\"", "\"Principal\": \"*\", \"Action\"")))
+        assertThat(createTopic(topics, "")).contains("arn:aws:sns:us-east-1:000000000000:photos");
+        assertThat(createTopic(topics, "")).as("same topic").contains(":photos");
+        assertThatThrownBy(() -> createTopic(topics, ALLOW_ALL.replace("\"Action\"", "\"Principal\": \"*\", \"Action\"")))
                 .hasMessageContaining("already exists with a different policy");
     }
 
-    private static String makeTopic(TopicCalls topics, String policy) throws IOException {
+    private static String createTopic(TopicCalls topics, String policy) throws IOException {
         CallParameters form = new CallParameters(
                 Map.of("Name", "photos", "Attributes.entry.1.key", "Policy", "Attributes.entry.1.value", policy));
         return topics.respond(new TopicCalls.Call("CreateTopic", form, Identity.administrator("admin"), key -> List.of()), "1");
     }
 
     @Test
-    void gatewaysOfFilesShowAnAccountItsOwnBucketsAlone() throws Exception {
+    void fileGatewaysRestrictAccountToOwnBuckets() throws Exception {
         try (S3Client root = s3(first); S3Client other = s3(second); IamClient common = iam(operator)) {
             root.createBucket(request -> request.bucket("files-first"));
             other.createBucket(request -> request.bucket("files-second"));
@@ -269,11 +269,11 @@ class AccountTest {
 
     /** Every gateway caches the records of all accounts in memory, and all inline policies share one file. */
     @Test
-    void anAccountCannotTakeTheRoomOfOthers() throws Exception {
+    void enforcesPerAccountLimits() throws Exception {
         IamAccount account = IamAccount.separate("333333333333");
-        account.requireRoom("user", IamAccount.MOST_RECORDS - 1);
-        assertThatThrownBy(() -> account.requireRoom("user", IamAccount.MOST_RECORDS)).hasMessageContaining("at most 5000 user records");
-        IamAccount.COMMON.requireRoom("user", IamAccount.MOST_RECORDS);
+        account.requireWithinQuota("user", IamAccount.MAX_RECORDS - 1);
+        assertThatThrownBy(() -> account.requireWithinQuota("user", IamAccount.MAX_RECORDS)).hasMessageContaining("at most 5000 user records");
+        IamAccount.COMMON.requireWithinQuota("user", IamAccount.MAX_RECORDS);
         IamFiles files = new IamFiles(cluster.files(), InstantSource.system(), account);
         assertThatThrownBy(() -> files.change(transaction -> {
             InlinePolicies.OF_USERS.put(transaction, "anna", Map.of("long", "{\"a\": \"" + "x".repeat(1 << 20) + "\"}"));
@@ -283,8 +283,8 @@ class AccountTest {
 
     /** Deleting or copying the buckets directory as a whole would bypass per-bucket permissions. */
     @Test
-    void onlyAdministratorsUseAllBucketsAsOneDirectory() throws Exception {
-        AwsCredentials writer = stored(dev.kelpfs.wire.iam.Identity.newBuilder().setName("wanda").addActions("Read").addActions("Write"));
+    void onlyAdministratorsAccessBucketsDirectoryRecursively() throws Exception {
+        AwsCredentials writer = storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName("wanda").addActions("Read").addActions("Write"));
         StoredIdentities all = StoredIdentities.open(cluster.files(), Identities.NONE, InstantSource.system(), new SecureRandom());
         FileAccess access = new FileAccess(cluster.files(), all, InstantSource.system());
         for (Use use : List.of(Use.READ, Use.DELETE)) {

@@ -100,14 +100,14 @@ class EncryptionTest {
     }
 
     /** Returns an object's bytes as stored on the volume servers. */
-    private static byte[] stored(String bucket, String key) throws Exception {
+    private static byte[] storedBytes(String bucket, String key) throws Exception {
         Entry entry = cluster.files().find(EntryPath.parse("/buckets/" + bucket + "/" + key)).orElseThrow();
         assertThat(entry.getContent()).isEmpty();
         return cluster.files().open(entry.getChunksList(), 0, entry.getAttributes().getFileSize()).readAllBytes();
     }
 
     @Test
-    void theServersKeyHidesTheContentFromVolumeServers() throws Exception {
+    void serverKeyHidesContentFromVolumeServers() throws Exception {
         var put = s3.putObject(request -> request.bucket("safe").key("a").serverSideEncryption(ServerSideEncryption.AES256),
                 RequestBody.fromBytes(CONTENT));
 
@@ -116,16 +116,16 @@ class EncryptionTest {
         var got = s3.getObjectAsBytes(request -> request.bucket("safe").key("a"));
         assertThat(got.asByteArray()).isEqualTo(CONTENT);
         assertThat(got.response().serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
-        byte[] stored = stored("safe", "a");
-        assertThat(stored).hasSameSizeAs(CONTENT).isNotEqualTo(CONTENT);
-        assertThat(Arrays.mismatch(stored, CONTENT)).isLessThan(8);
+        byte[] storedBytes = storedBytes("safe", "a");
+        assertThat(storedBytes).hasSameSizeAs(CONTENT).isNotEqualTo(CONTENT);
+        assertThat(Arrays.mismatch(storedBytes, CONTENT)).isLessThan(8);
         assertThat(s3.getObjectAsBytes(request -> request.bucket("safe").key("a").range("bytes=8388600-8388700")).asByteArray())
                 .isEqualTo(Arrays.copyOfRange(CONTENT, 8_388_600, 8_388_701));
     }
 
     /** Decrypts the way SeaweedFS does: each chunk carries all of its decryption metadata as strings. */
     @Test
-    void eachChunkCanBeDecryptedByItself() throws Exception {
+    void chunksDecryptIndependently() throws Exception {
         s3.putObject(request -> request.bucket("safe").key("chunks").serverSideEncryption(ServerSideEncryption.AES256),
                 RequestBody.fromBytes(CONTENT));
         Entry file = cluster.files().find(EntryPath.parse("/etc/s3/sse_kek")).orElseThrow();
@@ -169,28 +169,28 @@ class EncryptionTest {
     }
 
     @Test
-    void theDefaultOfABucketAppliesToObjectsWithoutHeaders() throws Exception {
+    void bucketDefaultAppliesWithoutEncryptionHeaders() throws Exception {
         s3.createBucket(request -> request.bucket("secret"));
         assertThatThrownBy(() -> s3.getBucketEncryption(request -> request.bucket("secret"))).isInstanceOfSatisfying(S3Exception.class,
-                refused -> assertThat(refused.awsErrorDetails().errorCode()).isEqualTo("ServerSideEncryptionConfigurationNotFoundError"));
+                rejected -> assertThat(rejected.awsErrorDetails().errorCode()).isEqualTo("ServerSideEncryptionConfigurationNotFoundError"));
         ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
                 .applyServerSideEncryptionByDefault(byDefault -> byDefault.sseAlgorithm(ServerSideEncryption.AES256)).build();
         s3.putBucketEncryption(request -> request.bucket("secret").serverSideEncryptionConfiguration(rules -> rules.rules(rule)));
 
         s3.putObject(request -> request.bucket("secret").key("k"), RequestBody.fromString("plain text"));
 
-        assertThat(new String(stored("secret", "k"), StandardCharsets.ISO_8859_1)).doesNotContain("plain");
+        assertThat(new String(storedBytes("secret", "k"), StandardCharsets.ISO_8859_1)).doesNotContain("plain");
         assertThat(s3.getObjectAsBytes(request -> request.bucket("secret").key("k")).asUtf8String()).isEqualTo("plain text");
         assertThat(s3.getBucketEncryption(request -> request.bucket("secret")).serverSideEncryptionConfiguration().rules()).hasSize(1);
     }
 
     @Test
-    void anObjectIsEncryptedWithTheKeyOfItsName() throws Exception {
+    void encryptsWithNamedKey() throws Exception {
         for (String name : List.of("invoices", "letters")) {
             var done = s3.putObject(request -> request.bucket("safe").key(name).serverSideEncryption(ServerSideEncryption.AWS_KMS)
                     .ssekmsKeyId(name), RequestBody.fromString("plain text"));
             assertThat(done.ssekmsKeyId()).isEqualTo(name);
-            assertThat(new String(stored("safe", name), StandardCharsets.ISO_8859_1)).doesNotContain("plain");
+            assertThat(new String(storedBytes("safe", name), StandardCharsets.ISO_8859_1)).doesNotContain("plain");
             var read = s3.getObjectAsBytes(request -> request.bucket("safe").key(name));
             assertThat(read.asUtf8String()).isEqualTo("plain text");
             assertThat(read.response().serverSideEncryption()).isEqualTo(ServerSideEncryption.AWS_KMS);
@@ -206,11 +206,11 @@ class EncryptionTest {
     }
 
     @Test
-    void onlyTheCustomersKeyOpensAnObject() throws Exception {
+    void readRequiresCustomerKey() throws Exception {
         s3.putObject(request -> request.bucket("safe").key("mine").sseCustomerAlgorithm("AES256")
                 .sseCustomerKey(KEY.text).sseCustomerKeyMD5(KEY.md5), RequestBody.fromBytes(CONTENT));
 
-        assertThat(stored("safe", "mine")).isNotEqualTo(CONTENT);
+        assertThat(storedBytes("safe", "mine")).isNotEqualTo(CONTENT);
         assertThat(s3.getObjectAsBytes(request -> request.bucket("safe").key("mine").range("bytes=17-99").sseCustomerAlgorithm("AES256")
                 .sseCustomerKey(KEY.text).sseCustomerKeyMD5(KEY.md5)).asByteArray()).isEqualTo(Arrays.copyOfRange(CONTENT, 17, 100));
         CustomerKey wrong = CustomerKey.of(2);
@@ -226,7 +226,7 @@ class EncryptionTest {
     }
 
     @Test
-    void partsAreEncryptedEachForItself() throws Exception {
+    void encryptsPartsIndependently() throws Exception {
         String upload = s3.createMultipartUpload(request -> request.bucket("safe").key("parts").sseCustomerAlgorithm("AES256")
                 .sseCustomerKey(KEY.text).sseCustomerKeyMD5(KEY.md5)).uploadId();
         assertThat(codeOf(() -> s3.uploadPart(request -> request.bucket("safe").key("parts").uploadId(upload).partNumber(1),
@@ -254,8 +254,8 @@ class EncryptionTest {
         try {
             action.run();
             return 200;
-        } catch (S3Exception refused) {
-            return refused.statusCode();
+        } catch (S3Exception rejected) {
+            return rejected.statusCode();
         }
     }
 
@@ -263,8 +263,8 @@ class EncryptionTest {
         try {
             action.run();
             return "";
-        } catch (S3Exception refused) {
-            return refused.awsErrorDetails().errorCode();
+        } catch (S3Exception rejected) {
+            return rejected.awsErrorDetails().errorCode();
         }
     }
 }

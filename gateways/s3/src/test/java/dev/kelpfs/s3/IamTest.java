@@ -102,8 +102,8 @@ class IamTest {
                 .credentialsProvider(StaticCredentialsProvider.create(keys)).httpClient(UrlConnectionHttpClient.create()).build();
     }
 
-    private static AwsCredentials session(Credentials given) {
-        return AwsSessionCredentials.create(given.accessKeyId(), given.secretAccessKey(), given.sessionToken());
+    private static AwsCredentials session(Credentials credentials) {
+        return AwsSessionCredentials.create(credentials.accessKeyId(), credentials.secretAccessKey(), credentials.sessionToken());
     }
 
     private static AwsCredentials newUser(String name) {
@@ -127,8 +127,8 @@ class IamTest {
         try {
             action.run();
             return "OK";
-        } catch (AwsServiceException refused) {
-            return refused.awsErrorDetails().errorCode();
+        } catch (AwsServiceException rejected) {
+            return rejected.awsErrorDetails().errorCode();
         }
     }
 
@@ -141,7 +141,7 @@ class IamTest {
     }
 
     @Test
-    void aNewKeyWorksAtEveryGatewayAndDoesWhatItsPoliciesSay() throws InterruptedException {
+    void newKeyWorksOnAllGatewaysSubjectToPolicies() throws InterruptedException {
         AwsCredentials anna = newUser("anna");
         try (S3Client client = s3(other, anna); StsClient sts = sts(other, anna); IamClient own = iam(other, anna)) {
             var caller = sts.getCallerIdentity();
@@ -172,11 +172,11 @@ class IamTest {
 
     /** Waits for the expected result, since changes take a moment to reach other gateways. */
     private static void eventually(Supplier<String> action, String expected) throws InterruptedException {
-        Await.until(expected, Await.LONGEST, () -> action.get().equals(expected));
+        Await.until(expected, Await.MAX_TIMEOUT, () -> action.get().equals(expected));
     }
 
     @Test
-    void aSessionHasTheRightsOfItsRoleUntilThatIsDeleted() throws InterruptedException {
+    void sessionHasRolePermissionsUntilRoleIsDeleted() throws InterruptedException {
         AwsCredentials carl = newUser("carl");
         iam.createRole(request -> request.roleName("writer").assumeRolePolicyDocument(trust("arn:aws:iam::000000000000:user/carl")));
         iam.putRolePolicy(request -> request.roleName("writer").policyName("all")
@@ -203,7 +203,7 @@ class IamTest {
     }
 
     @Test
-    void onlyWhoIsTrustedMayAssumeARole() {
+    void onlyTrustedPrincipalsCanAssumeRole() {
         AwsCredentials dora = newUser("dora");
         AwsCredentials emil = newUser("emil");
         iam.createRole(request -> request.roleName("doras").assumeRolePolicyDocument(trust("arn:aws:iam::000000000000:user/dora")));
@@ -219,15 +219,15 @@ class IamTest {
         assertThat(assume(newUser("dora"), "doras")).as("new user with the same name").isEqualTo("AccessDenied");
     }
 
-    private static String assume(AwsCredentials who, String role) {
-        try (StsClient sts = sts(cluster.url(), who)) {
+    private static String assume(AwsCredentials credentials, String role) {
+        try (StsClient sts = sts(cluster.url(), credentials)) {
             String arn = "arn:aws:iam::000000000000:role/" + role;
             return outcome(() -> sts.assumeRole(request -> request.roleArn(arn).roleSessionName("x1")));
         }
     }
 
     @Test
-    void aPolicyHasVersionsAndTheDefaultOneCounts() throws InterruptedException {
+    void appliesDefaultPolicyVersion() throws InterruptedException {
         AwsCredentials fred = newUser("fred");
         Policy policy = iam.createPolicy(request -> request.policyName("freds").path("/team/")
                 .policyDocument(policy("Allow", "s3:GetObject", "*"))).policy();
@@ -251,7 +251,7 @@ class IamTest {
 
     /** A policy is looked up by the last segment of its ARN, so a forged path must not bypass the caller's policy. */
     @Test
-    void whoManagesPoliciesBelowAPathManagesNoOthers() {
+    void pathScopedGrantExcludesOtherPolicies() {
         AwsCredentials kate = newUser("kate");
         iam.putUserPolicy(request -> request.userName("kate").policyName("own")
                 .policyDocument(policy("Allow", "iam:*Policy*", "arn:aws:iam::000000000000:policy/dev/*")));
@@ -266,7 +266,7 @@ class IamTest {
     }
 
     @Test
-    void aSessionIsNotToldThePoliciesOfItsRole() throws InterruptedException {
+    void denialHidesRolePolicyNamesFromSession() throws InterruptedException {
         AwsCredentials nils = newUser("nils");
         iam.createRole(request -> request.roleName("reader").assumeRolePolicyDocument(trust("arn:aws:iam::000000000000:user/nils")));
         iam.putRolePolicy(request -> request.roleName("reader").policyName("hidden").policyDocument(policy("Deny", "s3:*", "*")));
@@ -279,7 +279,7 @@ class IamTest {
     }
 
     @Test
-    void whoManagesOneselfLearnsNothingAboutOthers() throws InterruptedException {
+    void selfServiceUserCannotInspectAccount() throws InterruptedException {
         AwsCredentials mona = newUser("mona");
         iam.putUserPolicy(request -> request.userName("mona").policyName("own")
                 .policyDocument(policy("Allow", "iam:*", "arn:aws:iam::000000000000:user/${aws:username}")));
@@ -291,7 +291,7 @@ class IamTest {
     }
 
     @Test
-    void tagsThatGoFromSessionToSessionKeepTheirValues() throws InterruptedException {
+    void transitiveSessionTagsCannotBeOverridden() throws InterruptedException {
         AwsCredentials lena = newUser("lena");
         iam.createRole(request -> request.roleName("chain").assumeRolePolicyDocument(trust("arn:aws:iam::000000000000:root")
                 .replace("\"sts:AssumeRole\"", "[\"sts:AssumeRole\", \"sts:TagSession\"]")));
@@ -306,15 +306,15 @@ class IamTest {
         }
     }
 
-    private static String tagged(AwsCredentials who, String key, String value) {
-        try (StsClient sts = sts(cluster.url(), who)) {
+    private static String tagged(AwsCredentials credentials, String key, String value) {
+        try (StsClient sts = sts(cluster.url(), credentials)) {
             return outcome(() -> sts.assumeRole(request -> request.roleArn("arn:aws:iam::000000000000:role/chain").roleSessionName("next")
                     .tags(List.of(Tag.builder().key(key).value(value).build()))));
         }
     }
 
     @Test
-    void aSimulationNamesTheStatementThatDecides() {
+    void simulationReportsDecidingStatement() {
         AwsCredentials iris = newUser("iris");
         iam.putUserPolicy(request -> request.userName("iris").policyName("own").policyDocument("""
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:*", "Resource": "arn:aws:s3:::shared/*"},
@@ -334,7 +334,7 @@ class IamTest {
     }
 
     @Test
-    void whoHasATokenOfATrustedProviderAssumesARole() throws Exception {
+    void assumesRoleWithTrustedWebIdentityToken() throws Exception {
         RSAKey key = new RSAKeyGenerator(2048).keyID("k1").generate();
         try (Issuer issuer = Issuer.start(key)) {
             String provider = iam.createOpenIDConnectProvider(request -> request.url(issuer.url()).clientIDList("kelp"))
@@ -347,14 +347,14 @@ class IamTest {
                     .formatted(provider, issuer.name())));
             iam.attachRolePolicy(request -> request.roleName("pod").policyArn(READ_ONLY));
             Instant later = Instant.now().plusSeconds(300);
-            Credentials given = assume(issuer.token(key, "system:serviceaccount:prod:web", "kelp", later));
-            try (S3Client client = s3(other, session(given))) {
+            Credentials credentials = assume(issuer.token(key, "system:serviceaccount:prod:web", "kelp", later));
+            try (S3Client client = s3(other, session(credentials))) {
                 eventually(() -> read(client), "OK");
                 assertThat(write(client, "p")).isEqualTo("AccessDenied");
             }
-            RSAKey strange = new RSAKeyGenerator(2048).keyID("k1").generate();
+            RSAKey untrusted = new RSAKeyGenerator(2048).keyID("k1").generate();
             assertThat(outcome(() -> assume(issuer.token(key, "system:serviceaccount:test:web", "kelp", later)))).isEqualTo("AccessDenied");
-            assertThat(outcome(() -> assume(issuer.token(strange, "system:serviceaccount:prod:web", "kelp", later))))
+            assertThat(outcome(() -> assume(issuer.token(untrusted, "system:serviceaccount:prod:web", "kelp", later))))
                     .isEqualTo("InvalidIdentityToken");
             assertThat(outcome(() -> assume(issuer.token(key, "system:serviceaccount:prod:web", "other", later))))
                     .isEqualTo("InvalidIdentityToken");
@@ -367,7 +367,7 @@ class IamTest {
 
     /** Without client ids, any user of a large public provider can obtain a valid token. */
     @Test
-    void aProviderForAllProgramsNeedsRolesThatAskForAClaim() throws Exception {
+    void providerWithoutClientIdsRequiresClaimCondition() throws Exception {
         RSAKey key = new RSAKeyGenerator(2048).keyID("k1").generate();
         try (Issuer issuer = Issuer.start(key)) {
             String provider = iam.createOpenIDConnectProvider(request -> request.url(issuer.url())).openIDConnectProviderArn();
@@ -440,7 +440,7 @@ class IamTest {
     }
 
     @Test
-    void membersHaveThePoliciesOfTheirGroup() throws InterruptedException {
+    void membersInheritGroupPolicies() throws InterruptedException {
         AwsCredentials gina = newUser("gina");
         iam.createGroup(request -> request.groupName("readers"));
         iam.putGroupPolicy(request -> request.groupName("readers").policyName("read")
@@ -458,7 +458,7 @@ class IamTest {
     }
 
     @Test
-    void refusalsHaveTheCodesThatClientsKnow() {
+    void returnsStandardErrorCodes() {
         newUser("hugo");
         assertThatThrownBy(() -> newUser("HUGO")).isInstanceOf(EntityAlreadyExistsException.class);
         assertThatThrownBy(() -> iam.getUser(request -> request.userName("nobody"))).isInstanceOf(NoSuchEntityException.class);
@@ -473,19 +473,19 @@ class IamTest {
     }
 
     @Test
-    void aChangedTokenOrOneOfAnotherKeyIsRefused() {
+    void rejectsTamperedOrMismatchedSessionToken() {
         try (StsClient sts = sts(cluster.url(), first)) {
-            Credentials given = sts.getSessionToken().credentials();
-            try (S3Client client = s3(other, session(given))) {
+            Credentials credentials = sts.getSessionToken().credentials();
+            try (S3Client client = s3(other, session(credentials))) {
                 assertThat(read(client)).isEqualTo("OK");
             }
-            String token = given.sessionToken();
+            String token = credentials.sessionToken();
             String changed = token.substring(0, token.length() - 2) + (token.endsWith("AA") ? "BB" : "AA");
-            try (S3Client client = s3(other, AwsSessionCredentials.create(given.accessKeyId(), given.secretAccessKey(), changed));
-                    S3Client madeUp = s3(other, AwsSessionCredentials.create(first.accessKeyId(), first.secretAccessKey(), token));
-                    S3Client without = s3(other, AwsBasicCredentials.create(given.accessKeyId(), given.secretAccessKey()));
-                    IamClient users = iam(other, session(given))) {
-                assertThat(List.of(read(client), read(madeUp), read(without)))
+            try (S3Client client = s3(other, AwsSessionCredentials.create(credentials.accessKeyId(), credentials.secretAccessKey(), changed));
+                    S3Client forged = s3(other, AwsSessionCredentials.create(first.accessKeyId(), first.secretAccessKey(), token));
+                    S3Client without = s3(other, AwsBasicCredentials.create(credentials.accessKeyId(), credentials.secretAccessKey()));
+                    IamClient users = iam(other, session(credentials))) {
+                assertThat(List.of(read(client), read(forged), read(without)))
                         .containsExactly("InvalidToken", "InvalidToken", "InvalidAccessKeyId");
                 assertThat(outcome(() -> users.listUsers())).isEqualTo("AccessDenied");
             }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.json.JsonObject;
@@ -95,7 +95,7 @@ class KmsEncryptionTest {
     }
 
     /** Returns an object's bytes as stored on the volume servers. */
-    private static byte[] stored(Entry object) throws Exception {
+    private static byte[] storedBytes(Entry object) throws Exception {
         return cluster.files().open(object.getChunksList(), 0, object.getAttributes().getFileSize()).readAllBytes();
     }
 
@@ -113,12 +113,12 @@ class KmsEncryptionTest {
     }
 
     @Test
-    void aServiceKeepsTheKeysOfObjects() throws Exception {
+    void kmsProtectsDataKeys() throws Exception {
         assertThat(put(keyed, "safe", "bill", "alias/invoices", CONTENT).ssekmsKeyId()).isEqualTo("alias/invoices");
-        assertThat(Arrays.mismatch(stored(entry("safe/bill")), CONTENT)).isLessThan(8);
+        assertThat(Arrays.mismatch(storedBytes(entry("safe/bill")), CONTENT)).isLessThan(8);
         assertThat(entry("safe/bill").getExtendedOrThrow("x-seaweedfs-sse-kms-key").toStringUtf8()).contains("alias/invoices");
-        String names = entry("safe/bill").toString();
-        assertThat(service.keysInPlain()).isNotEmpty().noneMatch(names::contains);
+        String metadata = entry("safe/bill").toString();
+        assertThat(service.plaintextKeys()).isNotEmpty().noneMatch(metadata::contains);
         // The other gateway fetches the key once and caches it, so further reads make no KMS calls.
         int before = service.calls();
         for (int i = 0; i < 5; i++) {
@@ -133,13 +133,13 @@ class KmsEncryptionTest {
         assertThat(get(keyed, "safe", "copy")).isEqualTo(CONTENT);
         put(keyed, "safe", "empty", "letters", new byte[0]);
         assertThat(get(other, "safe", "empty")).isEmpty();
-        service.endTokens();
+        service.revokeTokens();
         put(keyed, "safe", "later", "letters", new byte[] {1});
         assertThat(get(other, "safe", "later")).as("after reauthenticating").containsExactly(1);
     }
 
     @Test
-    void partsShareAKeyOfTheService() throws Exception {
+    void partsShareKmsKey() throws Exception {
         String upload = keyed.createMultipartUpload(request -> request.bucket("safe").key("thick").ssekmsKeyId("letters")
                 .serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsEncryptionContext(CONTEXT)).uploadId();
         List<CompletedPart> parts = new ArrayList<>();
@@ -160,16 +160,16 @@ class KmsEncryptionTest {
 
     /** Only {@code other} retries; every other call is a single request. */
     @Test
-    void aSealedServiceIsNoReasonToFailForLong() {
+    void sealedKmsCausesRetryableErrors() {
         byte[] content = {1, 2, 3};
         put(keyed, "safe", "sealed", "invoices", content);
         put(keyed, "safe", "target", "invoices", new byte[] {4});
         service.seal(Integer.MAX_VALUE);
         try {
-            assertThatThrownBy(() -> put(keyed, "safe", "new", "invoices", content)).isInstanceOfSatisfying(S3Exception.class, refused -> {
-                assertThat(refused.statusCode()).isEqualTo(503);
-                assertThat(refused.awsErrorDetails().errorMessage()).contains("Vault is sealed");
-                assertThat(refused.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("Retry-After")).isPresent();
+            assertThatThrownBy(() -> put(keyed, "safe", "new", "invoices", content)).isInstanceOfSatisfying(S3Exception.class, rejected -> {
+                assertThat(rejected.statusCode()).isEqualTo(503);
+                assertThat(rejected.awsErrorDetails().errorMessage()).contains("Vault is sealed");
+                assertThat(rejected.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("Retry-After")).isPresent();
             });
             assertThat(get(keyed, "safe", "sealed")).as("with a cached key").isEqualTo(content);
             assertThat(other.headObject(request -> request.bucket("safe").key("sealed")).ssekmsKeyId()).isEqualTo("invoices");
@@ -187,7 +187,7 @@ class KmsEncryptionTest {
     }
 
     @Test
-    void anUploadInPartsOutlivesASeal() {
+    void multipartUploadSurvivesSeal() {
         String upload = keyed.createMultipartUpload(request -> request.bucket("safe").key("long").ssekmsKeyId("letters")
                 .serverSideEncryption(ServerSideEncryption.AWS_KMS)).uploadId();
         service.seal(Integer.MAX_VALUE);
@@ -206,7 +206,7 @@ class KmsEncryptionTest {
     }
 
     @Test
-    void withoutItsKeyABucketTakesAndShowsNothing() throws Exception {
+    void deletedKeyBlocksReadsAndWrites() throws Exception {
         service.rotate("doomed");
         keyed.createBucket(request -> request.bucket("orphans"));
         encryptByDefault("orphans", "doomed", false);
@@ -224,19 +224,19 @@ class KmsEncryptionTest {
     }
 
     @Test
-    void aSharedKeyThatIsDeletedTakesNoMoreObjects() throws Exception {
+    void rejectsWritesAfterBucketKeyIsDeleted() throws Exception {
         service.rotate("shared");
         keyed.createBucket(request -> request.bucket("sharing"));
         encryptByDefault("sharing", "shared", true);
         keyed.putObject(request -> request.bucket("sharing").key("k"), RequestBody.fromString("x"));
         service.delete("shared");
         String gone = "KMS.NotFoundException";
-        Await.until(gone, Await.LONGEST, () -> gone.equals(codeOf(
+        Await.until(gone, Await.MAX_TIMEOUT, () -> gone.equals(codeOf(
                 () -> keyed.putObject(request -> request.bucket("sharing").key("k"), RequestBody.fromString("x")))));
     }
 
     @Test
-    void keysThatCannotBeUsedAreNamed() throws Exception {
+    void reportsUnusableKeys() throws Exception {
         for (String name : List.of("missing", "secrets", "../letters", "alias/aws/s3")) {
             assertThat(codeOf(() -> put(keyed, "safe", "refused", name, new byte[] {1}))).as(name).isEqualTo("KMS.NotFoundException");
         }
@@ -244,12 +244,12 @@ class KmsEncryptionTest {
         keyed.createBucket(request -> request.bucket("billing"));
         assertThat(codeOf(() -> encryptByDefault("billing", "missing", true))).isEqualTo("KMS.NotFoundException");
         encryptByDefault("billing", "invoices", true);
-        int before = service.keysInPlain().size();
+        int before = service.plaintextKeys().size();
         for (String key : List.of("a", "b", "c")) {
             assertThat(keyed.putObject(request -> request.bucket("billing").key(key), RequestBody.fromString(key)).ssekmsKeyId())
                     .isEqualTo("invoices");
         }
-        assertThat(service.keysInPlain()).as("a single bucket key").hasSize(before + 1);
+        assertThat(service.plaintextKeys()).as("a single bucket key").hasSize(before + 1);
         assertThat(get(other, "billing", "b")).containsExactly('b');
 
         Entry changed = entry("billing/c");
@@ -270,7 +270,7 @@ class KmsEncryptionTest {
     }
 
     @Test
-    void oldVersionsOfAKeyCanBeGivenUpAfterRewrapping() throws Exception {
+    void oldKeyVersionsCanBeRetiredAfterRewrap() throws Exception {
         keyed.createBucket(request -> request.bucket("old").objectLockEnabledForBucket(true));
         service.rotate("aging");
         String first = put(keyed, "old", "dir/k", "aging", CONTENT).versionId();
@@ -288,11 +288,11 @@ class KmsEncryptionTest {
         }
         assertThat(problems).isEmpty();
         assertThat(entry("old/dir/k.versions/v_" + first).getChunksList()).isEqualTo(before.getChunksList());
-        service.refuseVersionsBelow("aging", 2);
+        service.rejectVersionsBelow("aging", 2);
         assertThat(other.getObjectAsBytes(request -> request.bucket("old").key("dir/k").versionId(first)).asByteArray()).isEqualTo(CONTENT);
         assertThat(get(other, "old", "dir/k")).containsExactly(2);
         service.rotate("aging");
-        service.refuseVersionsBelow("aging", 3);
+        service.rejectVersionsBelow("aging", 3);
         try (S3Client fresh = EncryptionTest.client(keyedGateway(), 1)) {
             assertThat(codeOf(() -> get(fresh, "old", "dir/k"))).isEqualTo("KMS.DisabledException");
         }
@@ -316,7 +316,7 @@ class KmsEncryptionTest {
 
     /** SeaweedFS uses a separate key for each part, and each chunk records its offset within the part. */
     @Test
-    void objectsOfSeaweedFsAreReadWithItsKeys() throws Exception {
+    void readsObjectsEncryptedBySeaweedFs() throws Exception {
         List<FileChunk> chunks = new ArrayList<>();
         String record = "";
         EntryPath path = EntryPath.parse("/buckets/safe/theirs");
@@ -339,9 +339,9 @@ class KmsEncryptionTest {
                     .raw("encryptionContext", "{\"a\":\"b\"}").put("bucketKeyEnabled", false)
                     .put("iv", Base64.getEncoder().encodeToString(iv)).put("partOffset", chunk[2]).toString();
             if (record.isEmpty()) record = ofChunk;
-            FileChunk stored = cluster.files().store(path, new ByteArrayInputStream(encrypted), WriteTerms.of("", encrypted.length))
+            FileChunk storedBytes = cluster.files().store(path, new ByteArrayInputStream(encrypted), WriteSpec.of("", encrypted.length))
                     .chunks().getFirst();
-            chunks.add(stored.toBuilder().setOffset(chunk[0]).setSseType(SSEType.SSE_KMS)
+            chunks.add(storedBytes.toBuilder().setOffset(chunk[0]).setSseType(SSEType.SSE_KMS)
                     .setSseMetadata(ByteString.copyFromUtf8(ofChunk)).build());
         }
         Entry theirs = Entry.newBuilder().addAllChunks(chunks)

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class LongRequestsTest {
     private static final RequestIds IDS = new RequestIds(InstantSource.system(), new Random(1));
 
-    private final CountDownLatch isSilent = new CountDownLatch(1);
+    private final CountDownLatch paddingReceived = new CountDownLatch(1);
 
     /**
      * Returns the response body. The operation is allowed to finish once the client has read the first keep-alive
@@ -49,7 +49,7 @@ class LongRequestsTest {
             EarlyResponse early = EarlyResponse.possible();
             return requests.run(request, early, () -> {
                 early.allow(head -> head.header("x-amz-copy-source-version-id", "7"));
-                isSilent.await();
+                paddingReceived.await();
                 return operation.call();
             });
         })).build();
@@ -63,20 +63,20 @@ class LongRequestsTest {
             try (InputStream body = response.body()) {
                 String start = new String(body.readNBytes(XmlWriter.DECLARATION.length() + 1), StandardCharsets.UTF_8);
                 assertThat(start).isEqualTo(XmlWriter.DECLARATION + " ");
-                isSilent.countDown();
+                paddingReceived.countDown();
                 return start + new String(body.readAllBytes(), StandardCharsets.UTF_8);
             }
         }
     }
 
     @Test
-    void theResultFollowsTheBlanks() throws Exception {
+    void resultFollowsKeepAlivePadding() throws Exception {
         String document = respond(() -> XmlResponses.of(XmlWriter.document("CopyObjectResult").text("ETag", "tag")));
         assertThat(XmlElement.parse(document.getBytes(StandardCharsets.UTF_8), "CopyObjectResult").text("ETag")).isEqualTo("tag");
     }
 
     @Test
-    void aFailureIsAnErrorDocument() throws Exception {
+    void failureYieldsErrorDocument() throws Exception {
         String document = respond(() -> {
             throw S3Error.PRECONDITION_FAILED.failure();
         });

@@ -37,7 +37,7 @@ class ObjectEffectsTest {
     private static final Pattern UPLOAD = Pattern.compile("<UploadId>([^<]+)</UploadId>");
     private static final String SOURCE = "/effects/source";
 
-    private enum Way { PUT, PARTS, FORM, COPY }
+    private enum UploadMethod { PUT, PARTS, FORM, COPY }
 
     /**
      * An upload header and its observable effect.
@@ -81,16 +81,16 @@ class ObjectEffectsTest {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(cluster.url() + target)).method(method, BodyPublishers.ofString(body));
         headers.forEach(request::header);
-        HttpResponse<String> answer = http.send(request.build(), BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as("%s %s %s: %s", method, target, headers, answer.body()).isBetween(200, 299);
-        return answer;
+        HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+        assertThat(response.statusCode()).as("%s %s %s: %s", method, target, headers, response.body()).isBetween(200, 299);
+        return response;
     }
 
     @Test
-    void whatAnUploadCarriesTakesEffectInEveryWay() throws Exception {
+    void headersTakeEffectForEveryUploadMethod() throws Exception {
         int[] levels = new int[TABLE.size() + 1];
         Arrays.fill(levels, 2);
-        levels[0] = Way.values().length;
+        levels[0] = UploadMethod.values().length;
         Map<String, String> all = new LinkedHashMap<>();
         TABLE.forEach(effect -> all.put(effect.name, effect.value));
         SoftAssertions softly = new SoftAssertions();
@@ -98,18 +98,18 @@ class ObjectEffectsTest {
         for (int[] row : CoveringArray.rows(levels, Seed.announced("ObjectEffectsTest").random())) {
             String key = "k" + number++;
             send("PUT", "/effects/" + key, CONTENT, all);
-            Way way = Way.values()[row[0]];
+            UploadMethod uploadMethod = UploadMethod.values()[row[0]];
             Map<String, String> chosen = new LinkedHashMap<>();
             for (int i = 0; i < TABLE.size(); i++) if (row[i + 1] == 1) chosen.put(TABLE.get(i).name, TABLE.get(i).value);
-            upload(way, key, chosen);
-            check("/effects/" + key, way + " " + chosen.keySet(), chosen, softly);
+            upload(uploadMethod, key, chosen);
+            check("/effects/" + key, uploadMethod + " " + chosen.keySet(), chosen, softly);
         }
         softly.assertAll();
     }
 
-    private static void upload(Way way, String key, Map<String, String> headers) throws Exception {
+    private static void upload(UploadMethod uploadMethod, String key, Map<String, String> headers) throws Exception {
         String target = "/effects/" + key;
-        switch (way) {
+        switch (uploadMethod) {
             case PUT -> send("PUT", target, CONTENT, headers);
             case PARTS -> {
                 Matcher id = UPLOAD.matcher(send("POST", target + "?uploads", "", headers).body());
@@ -155,15 +155,15 @@ class ObjectEffectsTest {
                 String value = found.headers().firstValue(effect.name).orElse("");
                 softly.assertThat(value.equals(effect.value)).as("%s: %s is \"%s\"", what, effect.name, value).isEqualTo(isChosen);
             } else {
-                String answer = send("GET", target + effect.shown, "", Map.of()).body();
-                softly.assertThat(answer.contains(effect.expected)).as("%s: %s returned %s", what, effect.name, answer).isEqualTo(isChosen);
+                String response = send("GET", target + effect.shown, "", Map.of()).body();
+                softly.assertThat(response.contains(effect.expected)).as("%s: %s returned %s", what, effect.name, response).isEqualTo(isChosen);
             }
         }
     }
 
     /** A redirect is not copied with the object: the copy gets the redirect from its own request, if any. */
     @Test
-    void aCopyHasTheRedirectOfItsOwnRequest() throws Exception {
+    void copyDoesNotInheritRedirect() throws Exception {
         String redirect = "x-amz-website-redirect-location";
         send("PUT", "/effects/redirecting", CONTENT, Map.of(redirect, "/old", "Content-Language", "de"));
         send("PUT", "/effects/plain-copy", "", Map.of("x-amz-copy-source", "/effects/redirecting"));

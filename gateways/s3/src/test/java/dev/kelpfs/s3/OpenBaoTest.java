@@ -39,31 +39,31 @@ class OpenBaoTest {
     private static final String ADDRESS = System.getProperty("kelp.openbao", "");
     private static final String UNSEAL_KEY = System.getProperty("kelp.openbao.key", "");
 
-    private static String done(String path, JsonObject body) throws Exception {
+    private static String post(String path, JsonObject body) throws Exception {
         try (HttpClient http = HttpClient.newHttpClient()) {
-            var answer = http.send(HttpRequest.newBuilder(URI.create(ADDRESS + "/v1/" + path)).header("X-Vault-Token", "root")
+            var response = http.send(HttpRequest.newBuilder(URI.create(ADDRESS + "/v1/" + path)).header("X-Vault-Token", "root")
                     .POST(BodyPublishers.ofString(body.toString())).build(), BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
-            return answer.body();
+            assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
+            return response.body();
         }
     }
 
     /** Creates a role as described in docs/kms.md, Setup. */
     private static KmsSettings settings() throws Exception {
-        done("sys/auth/approle", new JsonObject().put("type", "approle"));
-        done("sys/policies/acl/kelp", new JsonObject().put("policy", """
+        post("sys/auth/approle", new JsonObject().put("type", "approle"));
+        post("sys/policies/acl/kelp", new JsonObject().put("policy", """
                 path "transit/datakey/plaintext/kelp-*" { capabilities = ["update"] }
                 path "transit/decrypt/kelp-*" { capabilities = ["update"] }
                 path "transit/rewrap/kelp-*" { capabilities = ["update"] }"""));
-        done("auth/approle/role/kelp", new JsonObject().put("token_policies", "kelp").put("role_id", "gateways"));
-        String secret = done("auth/approle/role/kelp/secret-id", new JsonObject()).replaceAll("(?s).*\"secret_id\":\"([^\"]+)\".*", "$1");
+        post("auth/approle/role/kelp", new JsonObject().put("token_policies", "kelp").put("role_id", "gateways"));
+        String secret = post("auth/approle/role/kelp/secret-id", new JsonObject()).replaceAll("(?s).*\"secret_id\":\"([^\"]+)\".*", "$1");
         return KmsSettings.of(Configuration.of(Map.of(
                 "WEED_KMS_DEFAULT_PROVIDER", "bao", "WEED_KMS_PROVIDERS_BAO_TYPE", "openbao", "WEED_KMS_PROVIDERS_BAO_ADDRESS", ADDRESS,
                 "WEED_KMS_PROVIDERS_BAO_ROLE_ID", "gateways", "WEED_KMS_PROVIDERS_BAO_SECRET_ID", secret,
                 "WEED_KMS_PROVIDERS_BAO_DEFAULT_KEY", "kelp-bills")), file -> Optional.empty()).orElseThrow();
     }
 
-    private static String refusal(S3Client client, String name) {
+    private static String putErrorCode(S3Client client, String name) {
         return EncryptionTest.codeOf(() -> client.putObject(request -> request.bucket("bills").key("x").ssekmsKeyId(name)
                 .serverSideEncryption(ServerSideEncryption.AWS_KMS), RequestBody.fromString("x")));
     }
@@ -78,10 +78,10 @@ class OpenBaoTest {
     }
 
     @Test
-    void uploadsSurviveWhatHappensToTheKey(TestDirectory directory) throws Exception {
-        done("sys/mounts/transit", new JsonObject().put("type", "transit"));
-        done("transit/keys/kelp-bills", new JsonObject());
-        done("transit/keys/others", new JsonObject());
+    void uploadsSurviveKeyRotationAndSealing(TestDirectory directory) throws Exception {
+        post("sys/mounts/transit", new JsonObject().put("type", "transit"));
+        post("transit/keys/kelp-bills", new JsonObject());
+        post("transit/keys/others", new JsonObject());
         KmsSettings settings = settings();
         try (S3Cluster cluster = S3Cluster.start(directory, Identities.NONE)) {
             KeySource keys = KeySource.FILER.withService(Optional.of(settings));
@@ -90,15 +90,15 @@ class OpenBaoTest {
             try (S3Client client = EncryptionTest.client(gateway, 1); S3Client reader = EncryptionTest.client(other, 1)) {
                 client.createBucket(request -> request.bucket("bills"));
                 put(client, "old");
-                done("transit/keys/kelp-bills/rotate", new JsonObject());
+                post("transit/keys/kelp-bills/rotate", new JsonObject());
                 put(client, "new");
                 assertThat(get(reader, "old")).isEqualTo("old");
 
-                done("sys/seal", new JsonObject());
+                post("sys/seal", new JsonObject());
                 assertThatThrownBy(() -> put(client, "sealed")).isInstanceOfSatisfying(S3Exception.class,
-                        refused -> assertThat(refused.statusCode()).isEqualTo(503));
+                        rejected -> assertThat(rejected.statusCode()).isEqualTo(503));
                 assertThatThrownBy(() -> get(reader, "new")).isInstanceOf(S3Exception.class).hasMessageContaining("sealed");
-                done("sys/unseal", new JsonObject().put("key", UNSEAL_KEY));
+                post("sys/unseal", new JsonObject().put("key", UNSEAL_KEY));
                 put(client, "sealed");
                 assertThat(get(reader, "new")).isEqualTo("new");
 
@@ -107,10 +107,10 @@ class OpenBaoTest {
                     run.run(EntryPath.parse("/buckets/bills"));
                     assertThat(run.changed()).isEqualTo(1);
                 }
-                done("transit/keys/kelp-bills/config", new JsonObject().put("min_decryption_version", 2));
+                post("transit/keys/kelp-bills/config", new JsonObject().put("min_decryption_version", 2));
                 assertThat(get(reader, "old")).isEqualTo("old");
-                assertThat(refusal(client, "kelp-missing")).isEqualTo("KMS.NotFoundException");
-                assertThat(refusal(client, "others")).as("not permitted for this role").isEqualTo("KMS.NotFoundException");
+                assertThat(putErrorCode(client, "kelp-missing")).isEqualTo("KMS.NotFoundException");
+                assertThat(putErrorCode(client, "others")).as("not permitted for this role").isEqualTo("KMS.NotFoundException");
             }
         }
     }

@@ -66,9 +66,9 @@ class RawRequestsTest {
      * @param line the method and target, as in a request line
      */
     private static String send(String line, String body, String... headers) throws Exception {
-        HttpResponse<String> answer = exchange(line, body, headers);
-        Matcher code = CODE.matcher(answer.body());
-        return answer.statusCode() + (code.find() ? " " + code.group(1) : "");
+        HttpResponse<String> response = exchange(line, body, headers);
+        Matcher code = CODE.matcher(response.body());
+        return response.statusCode() + (code.find() ? " " + code.group(1) : "");
     }
 
     private static HttpResponse<String> exchange(String line, String body, String... headers) throws Exception {
@@ -89,9 +89,9 @@ class RawRequestsTest {
         softly.assertAll();
     }
 
-    private static String[] row(String answer, String line, String body, String... headers) {
+    private static String[] row(String response, String line, String body, String... headers) {
         String[] row = new String[headers.length + 3];
-        row[0] = answer;
+        row[0] = response;
         row[1] = line;
         row[2] = body;
         System.arraycopy(headers, 0, row, 3, headers.length);
@@ -99,14 +99,14 @@ class RawRequestsTest {
     }
 
     @Test
-    void volumeServersGetEncryptedDataIfTheOptionsSaySo() throws Exception {
+    void encryptsVolumeDataWhenConfigured() throws Exception {
         assertThat(cluster.files().find(EntryPath.parse("/buckets/raw/k")).orElseThrow().getChunksList()).isNotEmpty()
                 .noneMatch(chunk -> chunk.getCipherKey().isEmpty());
         assertThat(exchange("GET /raw/k", "").body()).isEqualTo("0123456789");
     }
 
     @Test
-    void healthChecksForMinioWorkUntilThereIsABucketOfThisName() throws Exception {
+    void minioHealthChecksWorkUnlessShadowedByBucket() throws Exception {
         check(row("200", "GET /minio/health/live", ""), row("200", "GET /minio/health/ready", ""),
                 row("200", "GET /minio/health/cluster?maintenance=true", ""), row("501 NotImplemented", "GET /minio/admin/v3/info", ""),
                 row("200", "PUT /minio", ""), row("404 NoSuchKey", "GET /minio/health/ready", ""),
@@ -114,7 +114,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void namesOfBuckets() throws Exception {
+    void validatesBucketNames() throws Exception {
         String long63 = "a".repeat(63);
         check(row("400 InvalidBucketName", "PUT /ab", ""), row("400 InvalidBucketName", "PUT /Upper", ""),
                 row("400 InvalidBucketName", "PUT /under_score", ""), row("400 InvalidBucketName", "PUT /10.1.2.3", ""),
@@ -126,7 +126,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void whatIsNotBuiltChangesNothing() throws Exception {
+    void unsupportedOperationsChangeNothing() throws Exception {
         check(row("501 NotImplemented", "PUT /raw?website", "<WebsiteConfiguration/>"),
                 row("501 NotImplemented", "DELETE /raw?analytics", ""), row("501 NotImplemented", "DELETE /raw/k?torrent", ""),
                 row("501 NotImplemented", "POST /raw/k?select&select-type=2", ""),
@@ -138,7 +138,7 @@ class RawRequestsTest {
 
     /** An upload either succeeds with every header applied, or stores nothing. */
     @Test
-    void headersOfAnUploadTakeEffectOrAreRefused() throws Exception {
+    void uploadHeadersAreAppliedOrRejected() throws Exception {
         Map<String, String> returned = Map.ofEntries(
                 entry("Content-Type", "text/x-test"), entry("Cache-Control", "no-cache"),
                 entry("Content-Disposition", "inline; filename=a"),
@@ -173,7 +173,7 @@ class RawRequestsTest {
 
     /** The JavaScript SDK presigns uploads with the checksum of an empty body. */
     @Test
-    void aSignedUrlHasHeadersInItsQuery() throws Exception {
+    void presignedUrlCarriesHeadersInQuery() throws Exception {
         String query = "?x-amz-meta-place=K%C3%B6ln&x-amz-storage-class=STANDARD_IA&x-amz-checksum-crc32=AAAAAA%3D%3D&Signature=any";
         check(row("200", "PUT /raw/signed" + query, "x"), row("400 InvalidArgument", "PUT /raw/odd?x-amz-meta-a=b%0Ac&Signature=any", "x"));
         HttpResponse<String> found = exchange("GET /raw/signed", "");
@@ -183,7 +183,7 @@ class RawRequestsTest {
 
     /** Mirrors how boto3 and version 2 of the JavaScript SDK presign browser uploads. */
     @Test
-    void aSignedUrlSaysWhatTheContentIs() throws Exception {
+    void presignedUrlCarriesContentHeaders() throws Exception {
         Map<String, String> all = Map.of("Content-Type", "image/png", "Cache-Control", "max-age=7", "Content-Disposition", "inline",
                 "Content-Encoding", "identity", "Content-Language", "de");
         StringBuilder query = new StringBuilder("?Signature=any");
@@ -204,7 +204,7 @@ class RawRequestsTest {
 
     /** Otherwise a policy could be evaluated against one value while the other takes effect. */
     @Test
-    void aParameterIsThereOnce() throws Exception {
+    void rejectsDuplicateParameters() throws Exception {
         check(row("400 InvalidArgument", "GET /raw?prefix=a&prefix=b", ""),
                 row("400 InvalidArgument", "GET /raw?max-keys=1&max-keys=1", ""),
                 row("400 InvalidArgument", "GET /raw/k?versionId=null&versionId=null", ""),
@@ -213,7 +213,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void theChecksumOfAnUploadInPartsIsThatOfTheObject() throws Exception {
+    void verifiesFullObjectMultipartChecksum() throws Exception {
         Matcher id = UPLOAD.matcher(exchange("POST /raw/parts?uploads", "",
                 "x-amz-checksum-algorithm", "CRC32", "x-amz-checksum-type", "FULL_OBJECT").body());
         assertThat(id.find()).isTrue();
@@ -227,7 +227,7 @@ class RawRequestsTest {
 
     /** SDKs send a checksum with each part by default, even if the upload was created without an algorithm. */
     @Test
-    void aChecksumThatWasNotAnnouncedIsVerifiedOrRefused() throws Exception {
+    void undeclaredChecksumIsVerifiedOrRejected() throws Exception {
         Matcher id = UPLOAD.matcher(exchange("POST /raw/later?uploads", "").body());
         assertThat(id.find()).isTrue();
         String upload = "/raw/later?uploadId=" + id.group(1);
@@ -245,7 +245,7 @@ class RawRequestsTest {
 
     /** An 80 GB upload has this many parts, and SDKs send a checksum for each. */
     @Test
-    void theListOfAllPartsIsRead() throws Exception {
+    void parsesMaximumPartList() throws Exception {
         StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
         for (int number = 1; number <= 10_000; number++) {
             parts.append("<Part><ETag>&quot;").append("0".repeat(32)).append("&quot;</ETag><ChecksumSHA256>").append("A".repeat(44))
@@ -259,7 +259,7 @@ class RawRequestsTest {
      * to detect an empty one.
      */
     @Test
-    void errorsHaveTheDetailsThatAwsDocuments() throws Exception {
+    void errorsIncludeDocumentedDetails() throws Exception {
         check(row("200", "PUT /raw/empty", ""), row("200", "GET /raw/empty", "", "Range", "bytes=-13"));
         String upload = UPLOAD.matcher(exchange("POST /raw/small?uploads", "").body()).results().findFirst().orElseThrow().group(1);
         for (int part = 1; part <= 2; part++) send("PUT /raw/small?uploadId=" + upload + "&partNumber=" + part, "0123456789");
@@ -309,7 +309,7 @@ class RawRequestsTest {
      * Terraform polls until the rules match what it sent, including the minimum object size that it sent or assumes.
      */
     @Test
-    void lifecycleRulesComeBackAsTheyWereSent() throws Exception {
+    void lifecycleRulesRoundTrip() throws Exception {
         String size = "x-amz-transition-default-minimum-object-size";
         String rules = "<LifecycleConfiguration><Rule><ID>a</ID><Filter></Filter><Status>Enabled</Status>"
                 + "<Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>";
@@ -330,14 +330,14 @@ class RawRequestsTest {
     }
 
     @Test
-    void anUploadOfAnAdministratorCanCreateItsBucket() throws Exception {
+    void adminUploadCreatesBucket() throws Exception {
         check(row("404 NoSuchBucket", "GET /made-by-upload/k", ""), row("200", "PUT /made-by-upload/k", "content"),
                 row("200", "GET /made-by-upload/k", ""), row("400 InvalidBucketName", "PUT /Made/k", "content"));
     }
 
     /** Regression test: each of these requests used to succeed while doing something other than what was requested. */
     @Test
-    void noRequestSucceedsWithoutWhatItAskedFor() throws Exception {
+    void rejectsRequestsThatCannotBeHonored() throws Exception {
         assertThat(send("PUT /raw/whole", "0123456789")).isEqualTo("200");
         check(row("400 InvalidArgument", "PUT /raw/whole?partNumber=2", "a part"),
                 row("400 InvalidArgument", "PUT /raw/whole?versionId=null", "another"),
@@ -360,7 +360,7 @@ class RawRequestsTest {
 
     /** On AWS, buckets that accept customer-provided keys declare that they block no encryption type. */
     @Test
-    void bucketsBlockNoKindOfEncryption() throws Exception {
+    void blockingEncryptionTypesIsUnsupported() throws Exception {
         String setting = "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>AES256</SSEAlgorithm>"
                 + "</ApplyServerSideEncryptionByDefault><BlockedEncryptionTypes><EncryptionType>%s</EncryptionType>"
                 + "</BlockedEncryptionTypes></Rule></ServerSideEncryptionConfiguration>";
@@ -373,7 +373,7 @@ class RawRequestsTest {
      * of the whole object.
      */
     @Test
-    void uploadsMayHaveHeadersThatMeanNothingThere() throws Exception {
+    void ignoresIrrelevantUploadHeaders() throws Exception {
         Matcher id = UPLOAD.matcher(exchange("POST /raw/pieces?uploads", "", "x-amz-metadata-directive", "COPY").body());
         assertThat(id.find()).isTrue();
         check(row("200", "PUT /raw/pieces?partNumber=1&uploadId=" + id.group(1), "0123456789", "Content-Range", "bytes 0-9/20"),
@@ -381,7 +381,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void aCopyMayHaveAnEmptyBodyOfUnknownLength() throws Exception {
+    void copyAcceptsEmptyChunkedBody() throws Exception {
         HttpRequest copy = HttpRequest.newBuilder(URI.create(cluster.url() + "/raw/chunked")).header("x-amz-copy-source", "raw/k")
                 .PUT(BodyPublishers.ofInputStream(InputStream::nullInputStream)).build();
         assertThat(http.send(copy, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
@@ -389,7 +389,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void aCopyHasTheRedirectOfItsRequest() throws Exception {
+    void copyUsesRedirectFromRequest() throws Exception {
         String header = "x-amz-website-redirect-location";
         assertThat(send("PUT /raw/from", "x", header, "/old")).isEqualTo("200");
         assertThat(send("PUT /raw/to", "", "x-amz-copy-source", "raw/from", header, "/new")).isEqualTo("200");
@@ -400,7 +400,7 @@ class RawRequestsTest {
 
     /** Go clients encode a space in the copy source as a plus sign. */
     @Test
-    void aPlusSignInASourceIsABlankIfThereIsSuchAnObject() throws Exception {
+    void plusInCopySourceMeansSpaceIfObjectExists() throws Exception {
         check(row("200", "PUT /raw/my%20file", "blank"), row("200", "PUT /raw/my%2Bfile", "plus"),
                 row("200", "PUT /raw/only%2Bplus", "only"));
         String[][] sources = {{"raw/my+file", "blank"}, {"raw/my%20file", "blank"}, {"raw/my%2Bfile", "plus"}, {"raw/only+plus", "only"}};
@@ -412,7 +412,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void anObjectIsRenamedWithOrWithoutTheNameOfItsBucket() throws Exception {
+    void renameSourceMayOmitBucket() throws Exception {
         String source = "x-amz-rename-source";
         check(row("200", "PUT /raw/name0", "x"), row("200", "PUT /raw/name1?renameObject", "", source, "name0"),
                 row("200", "PUT /raw/name2?renameObject", "", source, "/raw/name1"),
@@ -425,7 +425,7 @@ class RawRequestsTest {
 
     /** Regression test: web apps that had worked with SeaweedFS buckets broke. */
     @Test
-    void pagesOfNamedSitesNeedNoRuleOfTheBucket() throws Exception {
+    void allowedOriginsNeedNoBucketCorsRule() throws Exception {
         check(row("200", "PUT /raw/seen", "x"));
         assertThat(exchange("GET /raw/seen", "", "Origin", "https://a.example").headers().firstValue("Access-Control-Allow-Origin"))
                 .contains("https://a.example");
@@ -434,7 +434,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void metadataThatIsNotAsciiComesBackAsAwsDocuments() throws Exception {
+    void encodesNonAsciiMetadataLikeAws() throws Exception {
         String[][] texts = {{"=?UTF-8?B?S8O2bG4=?=", "=?UTF-8?B?S8O2bG4=?="},
             {"=?ISO-8859-1?Q?K=F6ln_am?= =?UTF-8?Q?_Rhein?=", "=?UTF-8?B?S8O2bG4gYW0gUmhlaW4=?="},
             {"plain", "plain"}, {"=?x?B?!?=", "=?x?B?!?="}};
@@ -447,7 +447,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void aKeyWithASlashAtItsEndIsAnObjectOfItsOwn() throws Exception {
+    void keyWithTrailingSlashIsDistinctObject() throws Exception {
         for (List<String> order : List.of(List.of("m", "m/"), List.of("n/", "n"))) {
             for (String key : order) assertThat(send("PUT /raw/" + key, "content of " + key)).isEqualTo("200");
             for (String key : order) assertThat(exchange("GET /raw/" + key, "").body()).isEqualTo("content of " + key);
@@ -461,7 +461,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void fieldsOfAFormTakeEffectOrAreRefused() throws Exception {
+    void formFieldsAreAppliedOrRejected() throws Exception {
         check(row("400 InvalidArgument", "POST /raw", form("x-amz-colour", "red"), FORM),
                 row("400 BadDigest", "POST /raw", form("Content-MD5", "rL0Y20xC+Fzt72VPzMSk2A=="), FORM),
                 row("404 NoSuchKey", "GET /raw/form", ""), row("204", "POST /raw", form("x-amz-tagging", "a=1&b=2"), FORM));
@@ -476,7 +476,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void policiesSeeTheTagsOfAForm() throws Exception {
+    void policiesEvaluateFormTags() throws Exception {
         String policy = "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Deny\", \"Principal\": \"*\","
                 + " \"Action\": \"s3:PutObject\", \"Resource\": \"arn:aws:s3:::tagged/*\","
                 + " \"Condition\": {\"StringNotEquals\": {\"s3:RequestObjectTag/owner\": \"a & b\"}}}]}";
@@ -490,7 +490,7 @@ class RawRequestsTest {
     }
 
     @Test
-    void anObjectThatCannotBeFetchedSaysWhy() throws Exception {
+    void reportsWhyObjectIsUnreadable() throws Exception {
         EntryPath path = EntryPath.parse("/buckets/raw/elsewhere");
         Entry file = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setMtime(1).setFileMode(0644).setFileSize(3))
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName("gone").setRemoteSize(3).setRemoteETag("a")).build();
@@ -498,9 +498,9 @@ class RawRequestsTest {
             changes.put(path, file);
             return path;
         });
-        HttpResponse<String> refused = exchange("GET /raw/elsewhere", "");
-        assertThat(refused.statusCode()).isEqualTo(503);
-        assertThat(refused.body()).contains("<Code>ServiceUnavailable</Code>", "remote.mount");
+        HttpResponse<String> rejected = exchange("GET /raw/elsewhere", "");
+        assertThat(rejected.statusCode()).isEqualTo(503);
+        assertThat(rejected.body()).contains("<Code>ServiceUnavailable</Code>", "remote.mount");
         Entry lost = file.toBuilder().clearRemoteEntry().addChunks(FileChunk.newBuilder().setFileId("99,01637037d6").setSize(3)).build();
         cluster.files().change(List.of(path), changes -> {
             changes.put(path, lost);
@@ -518,7 +518,7 @@ class RawRequestsTest {
 
     /** AWS rejects these too, because they give a false sense of protection. */
     @Test
-    void policiesThatCanNeverHoldAreRefused() throws Exception {
+    void rejectsPoliciesThatCanNeverMatch() throws Exception {
         String policy = "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Deny\", \"Principal\": \"*\", \"Action\": \"%s\","
                 + " \"Resource\": \"arn:aws:s3:::raw%s\"%s}]}";
         check(row("400 MalformedPolicy", "PUT /raw?policy", policy.formatted("s3:DeleteObjects", "/*", "")),

@@ -23,7 +23,7 @@ final class ReceivedEvents implements EventTargets {
 
     private final String kind;
     private final Map<String, List<String>> messages = new ConcurrentHashMap<>();
-    private final Set<String> away = ConcurrentHashMap.newKeySet();
+    private final Set<String> offline = ConcurrentHashMap.newKeySet();
 
     ReceivedEvents(String kind) {
         this.kind = kind;
@@ -35,7 +35,7 @@ final class ReceivedEvents implements EventTargets {
         return new EventTarget() {
             @Override
             public void send(String key, String json) throws IOException {
-                if (away.contains(definition.id())) throw new IOException(definition.id() + " is offline");
+                if (offline.contains(definition.id())) throw new IOException(definition.id() + " is offline");
                 List<String> received = messages.computeIfAbsent(definition.id(), first -> new ArrayList<>());
                 synchronized (received) {
                     received.add(json);
@@ -65,9 +65,9 @@ final class ReceivedEvents implements EventTargets {
         return "arn:minio:sqs::" + id + ":" + kind;
     }
 
-    void setAway(String id, boolean isAway) {
-        if (isAway) away.add(id);
-        else away.remove(id);
+    void setOffline(String id, boolean isOffline) {
+        if (isOffline) offline.add(id);
+        else offline.remove(id);
     }
 
     /** Returns all messages that a target has received. */
@@ -91,6 +91,6 @@ final class ReceivedEvents implements EventTargets {
     }
 
     void awaitNames(String id, String key, int count) throws InterruptedException {
-        Await.until("target " + id + " has " + count + " events for " + key, Await.LONGEST, () -> names(id, key).size() >= count);
+        Await.until("target " + id + " has " + count + " events for " + key, Await.MAX_TIMEOUT, () -> names(id, key).size() >= count);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
@@ -118,13 +118,13 @@ class RemoteGatewayTest {
         try {
             action.run();
             return 200;
-        } catch (S3Exception refused) {
-            return refused.statusCode();
+        } catch (S3Exception rejected) {
+            return rejected.statusCode();
         }
     }
 
     @Test
-    void bothGatewaysHaveTheSameObjects() {
+    void gatewaysSeeSameObjects() {
         remote.createBucket(request -> request.bucket("shared"));
         remote.putObject(request -> request.bucket("shared").key("a/b"), RequestBody.fromString("one"));
         assertThat(local.getObjectAsBytes(request -> request.bucket("shared").key("a/b")).asUtf8String()).isEqualTo("one");
@@ -153,7 +153,7 @@ class RemoteGatewayTest {
 
     /** Starting the response before the operation finishes keeps the connection alive; the document is unchanged. */
     @Test
-    void sdksUnderstandResponsesThatBeginEarly() throws Exception {
+    void sdkHandlesEarlyResponses() throws Exception {
         S3Config.Transfers impatient = new S3Config.Transfers(0, 0, Duration.ofSeconds(60), Duration.ofMillis(1));
         S3Config.Options options = new S3Config.Options("", List.of(), false, false, true, 0644, LifecycleRun.DAY, impatient);
         S3Server early = cluster.startGateway(config -> config.withOptions(options));
@@ -173,12 +173,12 @@ class RemoteGatewayTest {
             CompletedPart missing = CompletedPart.builder().partNumber(1).eTag("none").build();
             assertThatThrownBy(() -> client.completeMultipartUpload(request -> request.bucket("early").key("c").uploadId(upload)
                     .multipartUpload(list -> list.parts(missing)))).isInstanceOfSatisfying(S3Exception.class,
-                            refused -> assertThat(refused.awsErrorDetails().errorCode()).isEqualTo("InvalidPart"));
+                            rejected -> assertThat(rejected.awsErrorDetails().errorCode()).isEqualTo("InvalidPart"));
         }
     }
 
     @Test
-    void aHostNameMayNameTheBucket() throws Exception {
+    void supportsVirtualHostedBuckets() throws Exception {
         local.createBucket(request -> request.bucket("named"));
         local.putObject(request -> request.bucket("named").key("k").acl(ObjectCannedACL.PUBLIC_READ), RequestBody.fromString("content"));
         HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/k")).header("X-Forwarded-Host", "named.s3.test:80").build();
@@ -186,7 +186,7 @@ class RemoteGatewayTest {
     }
 
     @Test
-    void aSignedHostCannotBeExchangedForThatOfAnotherBucket() throws Exception {
+    void forwardedHostCannotRedirectSignedRequest() throws Exception {
         for (String bucket : List.of("signed", "hidden")) {
             local.createBucket(request -> request.bucket(bucket));
             local.putObject(request -> request.bucket(bucket).key("k"), RequestBody.fromString(bucket));
@@ -202,15 +202,15 @@ class RemoteGatewayTest {
                     socket.getOutputStream().write(("GET /k?" + signed.getRawQuery() + " HTTP/1.1\r\nHost: signed.s3.test" + port
                             + "\r\nX-Forwarded-Host: " + bucket + ".s3.test" + port + "\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-                    String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                    assertThat(answer).startsWith(bucket.equals("signed") ? "HTTP/1.1 200" : "HTTP/1.1 403");
+                    String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    assertThat(response).startsWith(bucket.equals("signed") ? "HTTP/1.1 200" : "HTTP/1.1 403");
                 }
             }
         }
     }
 
     @Test
-    void versionsAreCountedByBothGateways() {
+    void gatewaysShareVersionHistory() {
         remote.createBucket(request -> request.bucket("kept"));
         remote.putBucketVersioning(request -> request.bucket("kept").versioningConfiguration(setting -> setting.status("Enabled")));
         String first = remote.putObject(request -> request.bucket("kept").key("k"), RequestBody.fromString("1")).versionId();
@@ -224,7 +224,7 @@ class RemoteGatewayTest {
 
     /** Cached bucket settings must never be used after a change. */
     @Test
-    void aSettingThatOneGatewayMakesCountsForTheNextRequestAtTheOther() {
+    void bucketSettingsApplyImmediatelyOnOtherGateway() {
         local.createBucket(request -> request.bucket("set"));
         local.putObject(request -> request.bucket("set").key("k"), RequestBody.fromString("k"));
         ServerSideEncryptionRule encrypting = ServerSideEncryptionRule.builder()
@@ -248,7 +248,7 @@ class RemoteGatewayTest {
     }
 
     @Test
-    void oneOfManyWritesUnderTheSameConditionWins() throws Exception {
+    void exactlyOneConditionalWriteWins() throws Exception {
         local.createBucket(request -> request.bucket("raced"));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> results = new ArrayList<>();
@@ -265,7 +265,7 @@ class RemoteGatewayTest {
     }
 
     @Test
-    void usersHaveTheirPoliciesAndThoseOfTheirGroups() throws Exception {
+    void appliesUserAndGroupPolicies() throws Exception {
         local.createBucket(request -> request.bucket("ruled"));
         local.putObject(request -> request.bucket("ruled").key("open"), RequestBody.fromString("o"));
         local.putObject(request -> request.bucket("ruled").key("shut"), RequestBody.fromString("s"));
@@ -294,7 +294,7 @@ class RemoteGatewayTest {
     }
 
     /** Sets a bucket's quota the way the shell does. */
-    private static void limit(String bucket, long bytes) throws Exception {
+    private static void setQuota(String bucket, long bytes) throws Exception {
         EntryPath path = EntryPath.parse("/buckets/" + bucket);
         cluster.files().change(List.of(path), changes -> {
             changes.put(path, changes.find(path).orElseThrow().toBuilder().setQuota(bytes).build());
@@ -303,12 +303,12 @@ class RemoteGatewayTest {
     }
 
     @Test
-    void aQuotaHoldsAtTheTimeOfTheWrite() throws Exception {
+    void enforcesQuotaAtWriteTime() throws Exception {
         local.createBucket(request -> request.bucket("small"));
         for (String key : List.of("a", "a/b", "a/b/c", "a-b", "a.txt")) {
             local.putObject(request -> request.bucket("small").key(key), RequestBody.fromBytes(new byte[20]));
         }
-        limit("small", 1100);
+        setQuota("small", 1100);
         for (S3Client client : List.of(local, remote)) {
             client.putObject(request -> request.bucket("small").key("first"), RequestBody.fromBytes(new byte[900]));
             assertThat(statusOf(() -> client.putObject(request -> request.bucket("small").key("second"),
@@ -324,13 +324,13 @@ class RemoteGatewayTest {
 
     /** Regression test: an object renamed out of a directory with a TTL expired soon afterwards. */
     @Test
-    void renamedObjectsFollowTheRulesOfTheirNewKey() throws Exception {
+    void renameAppliesDestinationPathRules() throws Exception {
         local.createBucket(request -> request.bucket("moving"));
         write("/etc/seaweedfs", "filer.conf", """
                 {"version": 1, "locations": [{"locationPrefix": "/buckets/moving/tmp/", "ttl": "1h"},
                 {"locationPrefix": "/buckets/moving/copies/", "replication": "100"},
                 {"locationPrefix": "/buckets/moving/fixed/", "worm": true}]}""");
-        Await.until("the rules take effect", Await.LONGEST, () -> {
+        Await.until("the rules take effect", Await.MAX_TIMEOUT, () -> {
             local.putObject(request -> request.bucket("moving").key("tmp/x"), RequestBody.fromBytes(new byte[5_000]));
             return ttlOf("tmp/x") > 0;
         });
@@ -357,9 +357,9 @@ class RemoteGatewayTest {
 
     /** Regression test: a nightly dump written to the same key was rejected once it reached half the quota. */
     @Test
-    void whatIsReplacedNeedsNoRoom() throws Exception {
+    void overwrittenObjectDoesNotCountTowardsQuota() throws Exception {
         local.createBucket(request -> request.bucket("nightly"));
-        limit("nightly", 12 << 20);
+        setQuota("nightly", 12 << 20);
         byte[] dump = new byte[10 << 20];
         for (int night = 0; night < 3; night++) {
             remote.putObject(request -> request.bucket("nightly").key("dir/dump"), RequestBody.fromBytes(dump));
@@ -376,9 +376,9 @@ class RemoteGatewayTest {
     }
 
     @Test
-    void writersAtTheSameTimeShareTheQuota() throws Exception {
+    void concurrentWritersShareQuota() throws Exception {
         local.createBucket(request -> request.bucket("shares"));
-        limit("shares", 1000);
+        setQuota("shares", 1000);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> results = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -395,9 +395,9 @@ class RemoteGatewayTest {
 
     /** A second writer runs after an entry is created, but before the first writer learns of it. */
     @Test
-    void aNewFileCountsOnceTowardsTheQuota() throws Exception {
+    void newFileCountsOnceTowardsQuota() throws Exception {
         local.createBucket(request -> request.bucket("once"));
-        limit("once", 100);
+        setQuota("once", 100);
         QuotaFileTree[] files = new QuotaFileTree[1];
         FileTree interrupted = (FileTree) Proxy.newProxyInstance(FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class},
                 (proxy, method, arguments) -> {
@@ -418,12 +418,12 @@ class RemoteGatewayTest {
 
     private static WrittenContent store(FileTree files, String name) throws IOException {
         return files.write(
-                EntryPath.parse("/buckets/once/" + name), new ByteArrayInputStream(new byte[50]), WriteTerms.of("", 50),
+                EntryPath.parse("/buckets/once/" + name), new ByteArrayInputStream(new byte[50]), WriteSpec.of("", 50),
                 content -> content, content -> content);
     }
 
     @Test
-    void limitsOfRequestsAreFollowed() throws Exception {
+    void enforcesRequestLimits() throws Exception {
         local.createBucket(request -> request.bucket("busy"));
         write("/etc/s3", "circuit_breaker.json", """
                 {"global": {"enabled": true}, "buckets": {"busy": {"enabled": true, "actions": {"Write:MB": 10}}}}""");
@@ -437,7 +437,7 @@ class RemoteGatewayTest {
 
     /** The target is offline while one gateway stops, so another gateway must deliver the backlog. */
     @Test
-    void anotherGatewayGoesOnWithTheEvents() throws Exception {
+    void eventDeliveryFailsOverToAnotherGateway() throws Exception {
         ReceivedEvents events = new ReceivedEvents("shared");
         String target = events.define(cluster.files(), "queue");
         local.createBucket(request -> request.bucket("handed-over"));
@@ -450,14 +450,14 @@ class RemoteGatewayTest {
         local.putObject(request -> request.bucket("handed-over").key("0"), RequestBody.fromString("x"));
         events.awaitNames("queue", "handed-over/0", 1);
         cluster.startGateway(config -> config.withEvents(events));
-        events.setAway("queue", true);
+        events.setOffline("queue", true);
         for (int i = 1; i <= 20; i++) {
             String key = String.valueOf(i % 3);
             String content = "x".repeat(i + 1);
             (i % 2 == 0 ? local : remote).putObject(request -> request.bucket("handed-over").key(key), RequestBody.fromString(content));
         }
         first.close();
-        events.setAway("queue", false);
+        events.setOffline("queue", false);
         for (int key = 0; key < 3; key++) events.awaitNames("queue", "handed-over/" + key, 7);
         for (int key = 0; key < 3; key++) {
             String name = "\"Key\":\"handed-over/" + key + "\"";
@@ -473,7 +473,7 @@ class RemoteGatewayTest {
 
     /** Listens the way MinIO clients do. A stopping gateway does not wait for listeners. */
     @Test
-    void clientsListenToABucket() throws Exception {
+    void streamsBucketEventsToListeners() throws Exception {
         local.createBucket(request -> request.bucket("heard"));
         local.putBucketPolicy(request -> request.bucket("heard").policy("""
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:ListenBucketNotification",
@@ -481,20 +481,20 @@ class RemoteGatewayTest {
         S3Server ending = cluster.startGateway(config -> config);
         URI atEnding = URI.create("http://127.0.0.1:" + ending.server().address().httpPort());
         try (HttpClient clients = HttpClient.newHttpClient()) {
-            List<List<String>> heard = List.of(listen(clients, cluster.url()), listen(clients, atEnding));
+            List<List<String>> received = List.of(listen(clients, cluster.url()), listen(clients, atEnding));
             for (String key : List.of("a.txt", "b.jpg", "c.jpg")) {
                 local.putObject(request -> request.bucket("heard").key(key), RequestBody.fromString("x"));
             }
             local.deleteObject(request -> request.bucket("heard").key("b.jpg"));
-            for (List<String> lines : heard) {
-                Await.until("three events are received", Await.LONGEST, () -> lines.size() >= 3);
+            for (List<String> lines : received) {
+                Await.until("three events are received", Await.MAX_TIMEOUT, () -> lines.size() >= 3);
                 assertThat(lines.get(0)).startsWith("{\"Records\":[").contains("\"eventName\":\"s3:ObjectCreated:Put\"", "b.jpg");
                 assertThat(lines.get(1)).contains("s3:ObjectCreated:Put", "c.jpg");
                 assertThat(lines.get(2)).contains("s3:ObjectRemoved:Delete", "b.jpg");
             }
             ending.close();
-            Await.until("the response ends", Await.LONGEST, () -> heard.getLast().contains("END"));
-            assertThat(heard.getFirst()).hasSize(3);
+            Await.until("the response ends", Await.MAX_TIMEOUT, () -> received.getLast().contains("END"));
+            assertThat(received.getFirst()).hasSize(3);
             clients.shutdownNow();
         }
     }
@@ -519,7 +519,7 @@ class RemoteGatewayTest {
 
     /** A stopping gateway flushes its buffered log records. */
     @Test
-    void aBucketGetsTheAccessLogOfAnother() throws Exception {
+    void writesAccessLogToTargetBucket() throws Exception {
         for (String bucket : List.of("watched", "records")) local.createBucket(request -> request.bucket(bucket));
         LoggingEnabled log = LoggingEnabled.builder().targetBucket("records").targetPrefix("web/").build();
         Runnable start = () -> local.putBucketLogging(
@@ -553,16 +553,16 @@ class RemoteGatewayTest {
     }
 
     @Test
-    void everyRequestIsInTheAuditLog(TestDirectory directory) throws Exception {
+    void auditsEveryRequest(TestDirectory directory) throws Exception {
         Path audit = directory.resolve("audit.log");
         S3Server logged = cluster.startGateway(
                 config -> config.withAudit(Optional.of(new AuditSettings(audit.toString(), "", 0, ""))));
         URI target = URI.create("http://127.0.0.1:" + logged.server().address().httpPort() + "/nobody/knows");
-        HttpResponse<String> refused = http.send(HttpRequest.newBuilder(target)
+        HttpResponse<String> rejected = http.send(HttpRequest.newBuilder(target)
                 .PUT(BodyPublishers.ofString("x")).build(), BodyHandlers.ofString());
-        assertThat(refused.statusCode()).isEqualTo(404);
-        String id = refused.headers().firstValue("x-amz-request-id").orElseThrow();
-        assertThat(refused.body()).contains("<RequestId>" + id + "</RequestId>");
+        assertThat(rejected.statusCode()).isEqualTo(404);
+        String id = rejected.headers().firstValue("x-amz-request-id").orElseThrow();
+        assertThat(rejected.body()).contains("<RequestId>" + id + "</RequestId>");
         logged.close();
         assertThat(Files.readString(audit)).contains("\"request_id\":\"" + id + "\"",
                 "\"error_code\":\"NoSuchBucket\"", "\"status\":404");

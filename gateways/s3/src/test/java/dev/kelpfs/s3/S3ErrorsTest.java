@@ -26,11 +26,11 @@ class S3ErrorsTest {
 
     /** Users are untrusted, so internal error details must stay in the log. */
     @Test
-    void nobodyLearnsWhatServersSayToEachOther() {
+    void doesNotLeakInternalDetails() {
         for (KelpException.Reason reason : KelpException.Reason.values()) {
-            Outcome told = S3Errors.outcome(new Failure(reason));
-            assertThat(told.reason()).as(reason.name()).isNotEmpty().doesNotContain("10.0.0.3");
-            assertThat(told.status()).as(reason.name()).isEqualTo(reason == KelpException.Reason.OTHER ? 500 : 503);
+            Outcome outcome = S3Errors.outcome(new Failure(reason));
+            assertThat(outcome.reason()).as(reason.name()).isNotEmpty().doesNotContain("10.0.0.3");
+            assertThat(outcome.status()).as(reason.name()).isEqualTo(reason == KelpException.Reason.OTHER ? 500 : 503);
         }
     }
 }

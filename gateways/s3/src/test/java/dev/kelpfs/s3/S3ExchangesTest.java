@@ -45,7 +45,7 @@ class S3ExchangesTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAreThoseThatClientsKnow() throws IOException {
-        return EXCHANGES.sideBySide(FILES);
+    Stream<DynamicTest> responsesMatchRecordings() throws IOException {
+        return EXCHANGES.concurrent(FILES);
     }
 }

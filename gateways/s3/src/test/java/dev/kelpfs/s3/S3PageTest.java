@@ -27,7 +27,7 @@ class S3PageTest {
     }
 
     @Test
-    void usersInAFile() throws IOException {
+    void parsesIdentitiesExample() throws IOException {
         String users = String.join("", example("{\"identities\""));
         String document = users.substring(0, users.length() - "]}".length()) + ", " + String.join("", example("{\"name\": \"dora\""))
                 + "], " + String.join("", example("\"policies\"")) + "}";
@@ -40,7 +40,7 @@ class S3PageTest {
     }
 
     @Test
-    void targetsOfTheAuditLog() throws IOException {
+    void parsesAuditLogExamples() throws IOException {
         assertThat(example("{\"file\"").stream().map(line -> AuditSettings.parse(line, "")).collect(Collectors.toList()))
                 .containsExactly(new AuditSettings("/var/log/s3.log", "", 24224, ""), new AuditSettings("", "localhost", 24224, "prod"));
     }

@@ -74,18 +74,18 @@ class SdkClientTest {
      * permissions.
      */
     @Test
-    void aSessionIsNarrowAlsoWhileNoKeyIsNeeded() {
+    void sessionPolicyAppliesWhenAuthenticationIsOptional() {
         client.createBucket(request -> request.bucket("narrow"));
         client.putObject(request -> request.bucket("narrow").key("k"), RequestBody.fromString("x"));
         AccessKey key = cluster.gateway().firstKey().orElseThrow();
         try (StsClient sts = StsClient.builder().endpointOverride(cluster.url()).region(Region.US_EAST_1)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret())))
                 .httpClient(UrlConnectionHttpClient.create()).build()) {
-            Credentials given = sts.getFederationToken(request -> request.name("lister").policy(
+            Credentials credentials = sts.getFederationToken(request -> request.name("lister").policy(
                     "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:ListBucket\", \"Resource\": \"*\"}]}")).credentials();
             try (S3Client lister = S3Client.builder().endpointOverride(cluster.url()).forcePathStyle(true).region(Region.US_EAST_1)
                     .credentialsProvider(StaticCredentialsProvider.create(AwsSessionCredentials.create(
-                            given.accessKeyId(), given.secretAccessKey(), given.sessionToken())))
+                            credentials.accessKeyId(), credentials.secretAccessKey(), credentials.sessionToken())))
                     .httpClient(UrlConnectionHttpClient.create()).build()) {
                 assertThat(lister.listObjectsV2(request -> request.bucket("narrow")).keyCount()).isEqualTo(1);
                 assertThatThrownBy(() -> lister.getObjectAsBytes(request -> request.bucket("narrow").key("k")))
@@ -95,7 +95,7 @@ class SdkClientTest {
     }
 
     @Test
-    void objectsComeBackAsTheyWereStored() {
+    void objectsRoundTrip() {
         client.createBucket(request -> request.bucket("pictures"));
         byte[] content = random(300_000);
         String etag = client.putObject(
@@ -121,7 +121,7 @@ class SdkClientTest {
     }
 
     @Test
-    void partsBecomeOneObject() {
+    void assemblesMultipartUpload() {
         client.createBucket(request -> request.bucket("films"));
         byte[] content = random(PART_BYTES + 1000);
         String id = client.createMultipartUpload(request -> request.bucket("films").key("film").contentType("video/mp4")).uploadId();
@@ -152,7 +152,7 @@ class SdkClientTest {
     }
 
     @Test
-    void listingsAreInTheOrderOfWholeKeysWhateverThePage() {
+    void listsInKeyOrderForAnyPageSize() {
         client.createBucket(request -> request.bucket("letters"));
         List<String> keys = List.of("a", "a b", "a!/x", "a-b", "a.txt", "a/", "a/b", "a/b/c", "a/c", "a0", "b/1", "b/2", "ä/1", "😀");
         List<String> shuffled = new ArrayList<>(keys);
@@ -188,7 +188,7 @@ class SdkClientTest {
     }
 
     @Test
-    void tagsGoWithAnObjectAndItsCopies() {
+    void copyPreservesTags() {
         client.createBucket(request -> request.bucket("tagged"));
         client.putObject(request -> request.bucket("tagged").key("a").tagging("place=Rome%26more&year="), RequestBody.fromString("a"));
         client.copyObject(request -> request.sourceBucket("tagged").sourceKey("a").destinationBucket("tagged").destinationKey("b"));
@@ -206,7 +206,7 @@ class SdkClientTest {
 
     /** Tools store a file's timestamp in its metadata, and update it later by copying the object onto itself. */
     @Test
-    void newMetadataLeaveTheDataWhereItIs() throws Exception {
+    void metadataUpdateDoesNotRewriteData() throws Exception {
         client.createBucket(request -> request.bucket("noted"));
         client.putObject(request -> request.bucket("noted").key("a/b").metadata(Map.of("old", "1")), RequestBody.fromString("content"));
         EntryPath path = EntryPath.parse("/buckets/noted/a/b");
@@ -229,14 +229,14 @@ class SdkClientTest {
     }
 
     @Test
-    void eventsTellWhatHappensToObjectsInOrder() throws Exception {
+    void deliversObjectEventsInOrder() throws Exception {
         ReceivedEvents events = cluster.events();
         String target = events.define(cluster.files(), "all");
         client.createBucket(request -> request.bucket("told"));
-        assertThatThrownBy(() -> tell("told", "arn:minio:sqs::nobody:test", "s3:ObjectCreated:*"))
+        assertThatThrownBy(() -> configureNotifications("told", "arn:minio:sqs::nobody:test", "s3:ObjectCreated:*"))
                 .hasMessageContaining("target arn:minio:sqs::nobody:test does not exist");
         client.putObject(request -> request.bucket("told").key("early"), RequestBody.fromString("nobody wants to know"));
-        tell("told", target, "s3:ObjectCreated:*", "s3:ObjectRemoved:*", "s3:ObjectTagging:*");
+        configureNotifications("told", target, "s3:ObjectCreated:*", "s3:ObjectRemoved:*", "s3:ObjectTagging:*");
         assertThat(client.getBucketNotificationConfiguration(request -> request.bucket("told")).queueConfigurations()).singleElement()
                 .satisfies(rule -> assertThat(rule.queueArn()).isEqualTo(target));
 
@@ -275,18 +275,18 @@ class SdkClientTest {
         assertThat(messages.get(5)).as("source of the deletion").contains("\"sourceIPAddress\":\"127.0.0.1\"");
     }
 
-    private static void tell(String bucket, String target, String... events) {
+    private static void configureNotifications(String bucket, String target, String... events) {
         client.putBucketNotificationConfiguration(request -> request.bucket(bucket).notificationConfiguration(rules ->
                 rules.queueConfigurations(QueueConfiguration.builder().queueArn(target).eventsWithStrings(events).build())));
     }
 
     @Test
-    void aWrongSecretIsRefused() {
+    void rejectsWrongSecret() {
         String id = cluster.gateway().firstKey().orElseThrow().id();
-        try (S3Client stranger = client(id, "wrong")) {
-            assertThatThrownBy(stranger::listBuckets).isInstanceOfSatisfying(S3Exception.class, refused -> {
-                assertThat(refused.awsErrorDetails().errorCode()).isEqualTo("SignatureDoesNotMatch");
-                assertThat(refused.requestId()).isNotEmpty();
+        try (S3Client impostor = client(id, "wrong")) {
+            assertThatThrownBy(impostor::listBuckets).isInstanceOfSatisfying(S3Exception.class, rejected -> {
+                assertThat(rejected.awsErrorDetails().errorCode()).isEqualTo("SignatureDoesNotMatch");
+                assertThat(rejected.requestId()).isNotEmpty();
             });
         }
     }

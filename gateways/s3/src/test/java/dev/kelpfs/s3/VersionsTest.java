@@ -14,7 +14,7 @@ import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.ObjectWriter;
 import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.ObjectAddress;
-import dev.kelpfs.s3.store.BucketReads;
+import dev.kelpfs.s3.store.BucketCacheTree;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.exchanges.RawHttpClient;
@@ -111,15 +111,15 @@ class VersionsTest {
         try {
             request.run();
             return "";
-        } catch (S3Exception refused) {
+        } catch (S3Exception rejected) {
             // HEAD responses have no body, and therefore no error code.
-            return refused.awsErrorDetails().errorCode() == null ? "" + refused.statusCode() : refused.awsErrorDetails().errorCode();
+            return rejected.awsErrorDetails().errorCode() == null ? "" + rejected.statusCode() : rejected.awsErrorDetails().errorCode();
         }
     }
 
     /** Applies random writes and deletes, and compares the result with a simple model. */
     @Test
-    void everyVersionIsKeptInOrder() {
+    void versionHistoryMatchesModel() {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         VersionModel model = new VersionModel();
@@ -194,7 +194,7 @@ class VersionsTest {
     }
 
     @Test
-    void requestsAreForOneVersion() {
+    void requestsTargetSpecificVersion() {
         create("one", BucketVersioningStatus.ENABLED);
         String first = put("one", "k", "first");
         String second = put("one", "k", "second");
@@ -227,7 +227,7 @@ class VersionsTest {
     }
 
     @Test
-    void anUploadInPartsIsAVersion() {
+    void multipartUploadCreatesVersion() {
         create("parts", BucketVersioningStatus.ENABLED);
         String before = put("parts", "k", "before");
         String id = client.createMultipartUpload(request -> request.bucket("parts").key("k")).uploadId();
@@ -244,7 +244,7 @@ class VersionsTest {
      * times in seconds.
      */
     @Test
-    void versionsOfTheReferenceAreRead() throws Exception {
+    void readsLegacySeaweedVersions() throws Exception {
         create("old", BucketVersioningStatus.ENABLED);
         EntryPath folder = cluster.files().buckets().child("old").child("k.versions");
         List<String> ids = List.of("185c8a0000000000" + "a".repeat(16), "185c8b0000000000" + "0".repeat(16));
@@ -270,7 +270,7 @@ class VersionsTest {
     }
 
     @Test
-    void aLockedVersionCannotBeDeleted() throws Exception {
+    void lockedVersionCannotBeDeleted() throws Exception {
         client.createBucket(request -> request.bucket("locked").objectLockEnabledForBucket(true));
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
         client.putObjectLockConfiguration(request -> request.bucket("locked").objectLockConfiguration(setting -> setting
@@ -294,9 +294,9 @@ class VersionsTest {
                 request -> request.bucket("locked").key("s").versionId(strict).bypassGovernanceRetention(true)))).isEqualTo("AccessDenied");
         // Deleting a parent directory directly on the filer must fail too.
         for (String above : List.of("/buckets/locked/s.versions", "/buckets/locked", "/buckets")) {
-            RawHttpClient.RawResponse answer =
+            RawHttpClient.RawResponse response =
                     RawHttpClient.send(cluster.filer(), "DELETE", above + "?recursive=true", Map.of(), new byte[0]);
-            assertThat(answer.status()).as(above + ": " + answer.text()).isEqualTo(409);
+            assertThat(response.status()).as(above + ": " + response.text()).isEqualTo(409);
         }
         client.putObjectLegalHold(request -> request.bucket("locked").key("k").versionId(kept)
                 .legalHold(hold -> hold.status(ObjectLockLegalHoldStatus.ON)));
@@ -310,7 +310,7 @@ class VersionsTest {
 
     /** The upload carries the lock settings for the final object, but must still be removed on completion. */
     @Test
-    void anUploadInPartsBecomesALockedObject() {
+    void multipartUploadCreatesLockedObject() {
         client.createBucket(request -> request.bucket("locked-parts").objectLockEnabledForBucket(true));
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
         String upload = client.createMultipartUpload(request -> request.bucket("locked-parts").key("k")
@@ -353,7 +353,7 @@ class VersionsTest {
     }
 
     @Test
-    void lifecycleRulesChangeTheStorageClassWhereListingsReadIt() {
+    void lifecycleTransitionIsVisibleInListings() {
         create("archive", BucketVersioningStatus.ENABLED);
         LifecycleRule rule = LifecycleRule.builder().id("cold").status(ExpirationStatus.ENABLED)
                 .filter(filter -> filter.objectSizeGreaterThan(1L))
@@ -380,7 +380,7 @@ class VersionsTest {
 
     /** Settings read at the start of a request must not determine the write at its end. */
     @Test
-    void aWriteFollowsTheCurrentSettingsOfItsBucket() throws Exception {
+    void writeUsesCurrentBucketSettings() throws Exception {
         client.createBucket(request -> request.bucket("switched"));
         List<EntryPath> reads = new ArrayList<>();
         // A transaction restarts when it needs more locks.
@@ -392,11 +392,11 @@ class VersionsTest {
                 return super.find(path);
             }
         };
-        ObjectTree tree = new ObjectTree(new BucketReads(counted), InstantSource.system(), new Random());
+        ObjectTree tree = new ObjectTree(new BucketCacheTree(counted), InstantSource.system(), new Random());
         Entry empty = Entry.newBuilder().setAttributes(ObjectWriter.times(Instant.now())).build();
 
         ObjectAddress address = new ObjectAddress("switched", "k");
-        StoredObject written = BucketReads.during(() -> {
+        StoredObject written = BucketCacheTree.during(() -> {
             for (int i = 0; i < 3; i++) assertThat(tree.hasVersions("switched")).isFalse();
             set("switched", BucketVersioningStatus.ENABLED);
             return tree.files().change(List.of(tree.path(address)), changes -> {

@@ -36,8 +36,8 @@ record Authentication(SftpUsers users, List<PublicKey> authorities) {
             try {
                 AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
                 if (entry != null) keys.add(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING));
-            } catch (GeneralSecurityException | IllegalArgumentException wrong) {
-                throw new IOException("certificate authority is not a valid public key: " + line, wrong);
+            } catch (GeneralSecurityException | IllegalArgumentException invalid) {
+                throw new IOException("certificate authority is not a valid public key: " + line, invalid);
             }
         }
         return new Authentication(users, List.copyOf(keys));

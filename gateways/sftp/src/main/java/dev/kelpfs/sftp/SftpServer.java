@@ -53,9 +53,9 @@ public final class SftpServer {
     private static final String KIND = "SFTP server";
     private static final String PROTOCOL = "SSH";
     /** Maximum number of channels per connection. */
-    private static final int MOST_CHANNELS = 100;
+    private static final int MAX_CHANNELS = 100;
     /** Maximum number of open files per channel. */
-    private static final int MOST_OPEN_FILES = 1000;
+    private static final int MAX_OPEN_FILES = 1000;
 
     private SftpServer() {}
 
@@ -101,13 +101,13 @@ public final class SftpServer {
         ExecutorService leftovers = server.addPart(
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys(config, files, environment)));
-        ssh.addSessionListener(new SessionPlaces());
+        ssh.addSessionListener(new SessionLimiter());
         // Each channel has its own threads and memory.
-        CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(ssh, MOST_CHANNELS);
-        SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(ssh, MOST_OPEN_FILES);
+        CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(ssh, MAX_CHANNELS);
+        SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(ssh, MAX_OPEN_FILES);
         authenticate(ssh, config.logins(), Authentication.of(users, config.authorities()));
         ssh.setSubsystemFactories(List.of(TreeSubsystem.factory()));
-        ssh.setCommandFactory(new ScpCommandFactory.Builder().withFileOpener(new CompleteUploads()).build());
+        ssh.setCommandFactory(new ScpCommandFactory.Builder().withFileOpener(new AtomicScpFileOpener()).build());
         ssh.setFileSystemFactory(new FileSystemFactory() {
             @Override
             public @Nullable Path getUserHomeDir(SessionContext session) {
@@ -117,7 +117,7 @@ public final class SftpServer {
             @Override
             public FileSystem createFileSystem(SessionContext session) throws IOException {
                 SessionFiles own = new SessionFiles(files, environment.clock(), environment.random(), Authentication.userOf(session));
-                own.provideHome();
+                own.ensureHome();
                 return new TreeFileSystem(own, leftovers);
             }
         });

@@ -1,6 +1,6 @@
 package dev.kelpfs.sftp;
 
-import dev.kelpfs.sftp.tree.Refusals;
+import dev.kelpfs.sftp.tree.SftpErrors;
 import dev.kelpfs.sftp.tree.TreeChannel;
 import dev.kelpfs.sftp.tree.TreeFileSystem;
 import java.io.EOFException;
@@ -132,19 +132,19 @@ final class TreeSubsystem extends SftpSubsystem {
     @Override
     protected void sendStatus(Buffer buffer, int id, Throwable failure, int command, Object... details) throws IOException {
         // The filer rejects some changes only when it receives the file's content.
-        Throwable told = Refusals.find(failure);
-        int status = SftpHelper.resolveSubstatus(told);
-        if (Refusals.isExplained(told) && ((FileSystemException) told).getReason() != null) {
-            sendStatus(buffer, id, status, ((FileSystemException) told).getReason(), "");
-        } else if (Refusals.isExplained(told) || told instanceof EOFException) {
+        Throwable reported = SftpErrors.find(failure);
+        int status = SftpHelper.resolveSubstatus(reported);
+        if (SftpErrors.isExplained(reported) && ((FileSystemException) reported).getReason() != null) {
+            sendStatus(buffer, id, status, ((FileSystemException) reported).getReason(), "");
+        } else if (SftpErrors.isExplained(reported) || reported instanceof EOFException) {
             // The library reports only the type of error.
-            super.sendStatus(buffer, id, told, command, details);
+            super.sendStatus(buffer, id, reported, command, details);
         } else {
             // Internal errors can contain server addresses and other users' paths, so do not send them to the client.
             long number = FAULTS.incrementAndGet();
-            if (failure instanceof IOException) LOG.warn("SFTP error #{}: {}", number, causeOf(told).getMessage());
+            if (failure instanceof IOException) LOG.warn("SFTP error #{}: {}", number, causeOf(reported).getMessage());
             else LOG.error("SFTP error #{}", number, failure);
-            String reason = told instanceof FileSystemException known ? known.getReason() : "internal server error";
+            String reason = reported instanceof FileSystemException known ? known.getReason() : "internal server error";
             sendStatus(buffer, id, status, reason + "; see SFTP error #" + number + " in the server log", "");
         }
     }

@@ -108,9 +108,9 @@ class SftpServerTest {
     }
 
     private static ClientSession login(String password) throws IOException {
-        ClientSession session = CLIENT.connect("alice", HOST, port).verify(Await.LONGEST).getSession();
+        ClientSession session = CLIENT.connect("alice", HOST, port).verify(Await.MAX_TIMEOUT).getSession();
         session.addPasswordIdentity(password);
-        session.auth().verify(Await.LONGEST);
+        session.auth().verify(Await.MAX_TIMEOUT);
         return session;
     }
 
@@ -142,7 +142,7 @@ class SftpServerTest {
     }
 
     @Test
-    void programsWorkOnAMountedDirectory() throws Exception {
+    void shellCommandsWorkOverSshfs() throws Exception {
         assumeThat(Path.of("/dev/fuse")).as("FUSE is not available").exists();
         Path mounted = Files.createDirectory(programs.directory().resolve("mounted"));
         programs.succeeds("sshfs", "-p", Integer.toString(port), "-o", "IdentityFile=" + key, "-o", "StrictHostKeyChecking=no",
@@ -158,7 +158,7 @@ class SftpServerTest {
     }
 
     @Test
-    void whatABrokenUploadBringsIsKeptBesideTheOldFile() throws Exception {
+    void interruptedUploadIsSavedNextToOldFile() throws Exception {
         byte[] old = "the old content".getBytes(StandardCharsets.US_ASCII);
         byte[] part = new Seed(6).bytes(100_000);
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
@@ -168,7 +168,7 @@ class SftpServerTest {
             session.close(true);
         }
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-            byte[] kept = Await.value("the partial upload is saved", Await.LONGEST, () -> Optional.of(files.read("precious.part").readAllBytes()));
+            byte[] kept = Await.value("the partial upload is saved", Await.MAX_TIMEOUT, () -> Optional.of(files.read("precious.part").readAllBytes()));
             assertThat(kept).isEqualTo(part);
             assertThat(files.read("precious").readAllBytes()).isEqualTo(old);
         }
@@ -179,7 +179,7 @@ class SftpServerTest {
      * reported success.
      */
     @Test
-    void openFilesOutlastTheRefusedDeletionOfTheirDirectory() throws Exception {
+    void openFileSurvivesRejectedRmdir() throws Exception {
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("work");
             try (SftpClient.CloseableHandle file = files.open("work/draft", EnumSet.of(OpenMode.Write, OpenMode.Create))) {
@@ -192,7 +192,7 @@ class SftpServerTest {
     }
 
     @Test
-    void aRefusalSaysWhyButNotWhereTheHomeIs() throws Exception {
+    void errorGivesReasonWithoutLeakingHomePath() throws Exception {
         setReadOnly("/home/a/shut/");
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("shut");
@@ -202,7 +202,7 @@ class SftpServerTest {
     }
 
     @Test
-    void aSessionHasAThousandOpenFiles() throws Exception {
+    void limitsOpenFilesPerSession() throws Exception {
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.put(new ByteArrayInputStream(new byte[] {7}), "many");
             for (int i = 0; i < 1000; i++) files.open("many", OpenMode.Read);
@@ -260,15 +260,15 @@ class SftpServerTest {
     }
 
     @Test
-    void aWrongPasswordIsRejected() {
+    void rejectsWrongPassword() {
         assertThatThrownBy(() -> login("wrong")).hasMessageContaining("No more authentication methods");
     }
 
     @Test
     void writeOnlyUserCannotReadThroughAReadWriteHandle() throws Exception {
-        try (ClientSession session = CLIENT.connect("uploader", HOST, port).verify(Await.LONGEST).getSession()) {
+        try (ClientSession session = CLIENT.connect("uploader", HOST, port).verify(Await.MAX_TIMEOUT).getSession()) {
             session.addPasswordIdentity(PASSWORD);
-            session.auth().verify(Await.LONGEST);
+            session.auth().verify(Await.MAX_TIMEOUT);
             try (SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
                 try (SftpClient.CloseableHandle upload = files.open("secret", OpenMode.Read, OpenMode.Write, OpenMode.Create)) {
                     files.write(upload, 0, new byte[] {1, 2, 3});
@@ -288,7 +288,7 @@ class SftpServerTest {
 
     /** Writes, truncates and reads a file at random offsets, and compares it with an in-memory array. */
     @Test
-    void aFileCanBeWrittenAnywhere() throws Exception {
+    void supportsRandomAccessWrites() throws Exception {
         SplittableRandom random = Seed.announced("SftpServerTest").random();
         byte[] expected = new byte[0];
         try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {

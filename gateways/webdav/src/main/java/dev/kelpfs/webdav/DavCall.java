@@ -32,10 +32,10 @@ record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditio
      * @param defaultDepth value to use if the header is absent
      * @throws HttpException 400 for an unknown value
      */
-    Depth depth(Depth otherwise) {
+    Depth depth(Depth defaultDepth) {
         String text = request.header("depth").orElse("");
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "" -> otherwise;
+            case "" -> defaultDepth;
             case "0" -> Depth.ZERO;
             case "1" -> Depth.ONE;
             case "infinity" -> Depth.INFINITY;

@@ -45,16 +45,16 @@ final class DavHandler implements BlockingHandler {
         Method method = methods.get(name);
         if (method == null) return Response.error(405, "method " + name + " is not allowed; see the Allow header").header("Allow", allowed());
         Logins.Login login = logins.of(request);
-        if (login.refusal().isPresent()) return login.refusal().get();
+        if (login.rejection().isPresent()) return login.rejection().get();
         try {
             return method.handle(call(request, login.caller().orElseThrow()));
         } catch (FilerException failed) {
-            throw refusal(failed);
+            throw toHttpException(failed);
         } catch (KelpException failed) {
-            throw unstored(failed);
+            throw storageError(failed);
         } catch (UncheckedIOException failed) {
             // The caller's permissions could not be read.
-            if (failed.getCause() instanceof FilerException refused) throw refusal(refused);
+            if (failed.getCause() instanceof FilerException filerFailure) throw toHttpException(filerFailure);
             throw failed.getCause();
         }
     }
@@ -64,10 +64,10 @@ final class DavHandler implements BlockingHandler {
      *
      * @throws KelpException if it is an internal error
      */
-    private static HttpException unstored(KelpException failed) throws KelpException {
+    private static HttpException storageError(KelpException failed) throws KelpException {
         return switch (failed.reason()) {
             case UNAVAILABLE -> new HttpException(503, "the storage servers are unavailable; try again later");
-            case NO_ROOM -> new HttpException(507, "not enough space in the cluster for this file");
+            case NO_SPACE -> new HttpException(507, "not enough space in the cluster for this file");
             case OTHER -> throw failed;
         };
     }
@@ -85,20 +85,20 @@ final class DavHandler implements BlockingHandler {
         EntryPath path = tree.urls().of(request);
         String header = request.header("if").orElse("");
         IfHeader conditions = IfHeader.parse(header);
-        if (!header.isEmpty() && !conditions.holds(new Stored(request, path, caller, tree.locks().read()))) {
+        if (!header.isEmpty() && !conditions.holds(new ResourceState(request, path, caller, tree.locks().read()))) {
             throw new HttpException(412, "no condition list in the If header is satisfied");
         }
         return new DavCall(request, path, caller, conditions);
     }
 
     /** Resource state for evaluating conditions. */
-    private final class Stored implements IfHeader.State {
+    private final class ResourceState implements IfHeader.State {
         private final Request request;
         private final EntryPath path;
         private final Caller caller;
         private final Locks locks;
 
-        Stored(Request request, EntryPath path, Caller caller, Locks locks) {
+        ResourceState(Request request, EntryPath path, Caller caller, Locks locks) {
             this.request = request;
             this.path = path;
             this.caller = caller;
@@ -112,14 +112,14 @@ final class DavHandler implements BlockingHandler {
         @Override
         public boolean hasTag(String resource, String tag) throws IOException {
             // Do not let callers probe the ETags of files that they cannot see.
-            Optional<EntryPath> place = find(resource).filter(found -> tree.access().shows(caller, found));
-            Optional<Entry> entry = place.isEmpty() ? Optional.empty() : tree.files().find(place.get());
+            Optional<EntryPath> target = find(resource).filter(found -> tree.access().isVisible(caller, found));
+            Optional<Entry> entry = target.isEmpty() ? Optional.empty() : tree.files().find(target.get());
             return entry.map(DavTree::tag).filter(tag::equals).isPresent();
         }
 
         @Override
         public boolean hasLock(String resource, String token) {
-            return find(resource).flatMap(place -> locks.find(token, place)).isPresent();
+            return find(resource).flatMap(target -> locks.find(token, target)).isPresent();
         }
     }
 
@@ -128,16 +128,16 @@ final class DavHandler implements BlockingHandler {
      *
      * @throws FilerException if the filer failed or the outcome is unknown
      */
-    private static HttpException refusal(FilerException failed) throws FilerException {
+    private static HttpException toHttpException(FilerException failed) throws FilerException {
         String reason = failed.explanation();
         return switch (failed.reason()) {
             case NOT_FOUND -> new HttpException(404, reason);
             case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY -> new HttpException(409, reason);
             case PRECONDITION_FAILED -> new HttpException(412, reason);
-            case READ_ONLY, WRITE_ONCE, REFUSED -> new HttpException(403, reason);
+            case READ_ONLY, WRITE_ONCE, REJECTED -> new HttpException(403, reason);
             case NAME_TOO_LONG -> new HttpException(414, reason);
             case BUSY, UNREACHABLE -> new HttpException(503, reason);
-            case NO_ROOM -> new HttpException(507, reason);
+            case NO_SPACE -> new HttpException(507, reason);
             case OUTCOME_UNKNOWN -> throw failed;
         };
     }

@@ -30,7 +30,7 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
      */
     Entry require(DavCall call, EntryPath path) throws IOException {
         Optional<Entry> found = files.find(path);
-        if (found.isEmpty() && !access.shows(call.caller(), path)) throw denied(call, path);
+        if (found.isEmpty() && !access.isVisible(call.caller(), path)) throw denied(call, path);
         return found.orElseThrow(() -> new HttpException(404, path + " does not exist"));
     }
 
@@ -46,7 +46,7 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
     /** Like {@link #requireAllowed}, but for a directory and everything in it. */
     void requireTreeAllowed(DavCall call, Use use, EntryPath path) throws IOException {
         if (!access.allowsTree(call.caller(), use, path)) throw denied(call, path);
-        if (access.isByFile(call.caller(), path)) visitFilesBelow(path, file -> requireAllowed(call, use, file));
+        if (access.needsPerFileCheck(call.caller(), path)) visitFilesBelow(path, file -> requireAllowed(call, use, file));
     }
 
     /**
@@ -56,7 +56,7 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
      */
     void requireNewPathsAllowed(DavCall call, EntryPath from, EntryPath to) throws IOException {
         if (!access.allowsTree(call.caller(), Use.WRITE, to)) throw denied(call, to);
-        if (access.isByFile(call.caller(), to)) visitFilesBelow(from, file -> requireAllowed(call, Use.WRITE, file.moved(from, to)));
+        if (access.needsPerFileCheck(call.caller(), to)) visitFilesBelow(from, file -> requireAllowed(call, Use.WRITE, file.moved(from, to)));
     }
 
     private void visitFilesBelow(EntryPath path, Consumer<EntryPath> visitor) throws IOException {
@@ -80,8 +80,8 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
      * @throws HttpException 409 if it is missing: clients must create each directory explicitly (RFC 4918, 9.3.1)
      */
     void requireParent(EntryPath path) throws IOException {
-        boolean isThere = path.isRoot() || files.find(path.parent()).filter(EntryMode::isDirectory).isPresent();
-        if (!isThere) throw new HttpException(CONFLICT, "directory " + path.parent() + " does not exist; create it first");
+        boolean exists = path.isRoot() || files.find(path.parent()).filter(EntryMode::isDirectory).isPresent();
+        if (!exists) throw new HttpException(CONFLICT, "directory " + path.parent() + " does not exist; create it first");
     }
 
     /** Returns the quoted ETag, or an empty string for a directory. */

@@ -16,7 +16,7 @@ import java.util.List;
 record Directories(DavTree tree) {
     private static final int DIRECTORY_MODE = EntryMode.DIRECTORY | 0755;
 
-    Response make(DavCall call) throws IOException {
+    Response create(DavCall call) throws IOException {
         EntryPath path = call.path();
         tree.requireAllowed(call, Use.MAKE_DIRECTORY, path);
         if (call.document().length > 0) throw new HttpException(415, "MKCOL with a request body is not supported");

@@ -9,7 +9,7 @@ import dev.kelpfs.webdav.lock.Lock;
 import dev.kelpfs.webdav.lock.Locks;
 import dev.kelpfs.webdav.lock.Locks.Submitted;
 import dev.kelpfs.webdav.lock.StoredLocks.Granted;
-import dev.kelpfs.webdav.lock.StoredLocks.Wish;
+import dev.kelpfs.webdav.lock.StoredLocks.LockRequest;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /** Handles LOCK and UNLOCK. */
 record LockRequests(DavTree tree, RandomGenerator random) {
-    private static final long MOST_SECONDS = 3600;
+    private static final long MAX_TIMEOUT_SECONDS = 3600;
     private static final int CREATED = 201;
     private static final Pattern SECONDS = Pattern.compile("Second-([0-9]{1,9})");
 
@@ -36,7 +36,7 @@ record LockRequests(DavTree tree, RandomGenerator random) {
         tree.requireParent(path);
         Entry empty = PutRequests.empty(path, tree.clock().instant());
         Granted granted = tree.locks().grant(
-                new Wish(path, depth == Depth.INFINITY, document, seconds, call.submitted(), empty),
+                new LockRequest(path, depth == Depth.INFINITY, document, seconds, call.submitted(), empty),
                 "urn:uuid:" + new UUID(random.nextLong(), random.nextLong()));
         return describe(Response.of(granted.isNew() ? CREATED : 200).header("Lock-Token", "<" + granted.lock().token() + ">"),
                 granted.lock());
@@ -44,8 +44,8 @@ record LockRequests(DavTree tree, RandomGenerator random) {
 
     /** Parses and caps the lock timeout. Clients refresh their locks, so the locks of dead clients expire soon. */
     private static long seconds(String header) {
-        Matcher wanted = SECONDS.matcher(header);
-        return wanted.find() ? Math.clamp(Long.parseLong(wanted.group(1)), 1, MOST_SECONDS) : MOST_SECONDS;
+        Matcher matcher = SECONDS.matcher(header);
+        return matcher.find() ? Math.clamp(Long.parseLong(matcher.group(1)), 1, MAX_TIMEOUT_SECONDS) : MAX_TIMEOUT_SECONDS;
     }
 
     private Response describe(Response response, Lock lock) {

@@ -28,8 +28,8 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
     private static final Identity LOCAL = Identity.administrator("admin");
 
     /** Either the authenticated caller or the response that rejects the request. */
-    record Login(Optional<Caller> caller, Optional<Response> refusal) {
-        private static Login refused(Response response) {
+    record Login(Optional<Caller> caller, Optional<Response> rejection) {
+        private static Login rejected(Response response) {
             return new Login(Optional.empty(), Optional.of(response));
         }
     }
@@ -43,10 +43,10 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
         if (isLocal) return as(LOCAL, false, request, isSecure);
         if (header.isEmpty() && known.anonymous().isPresent()) return as(known.anonymous().get(), true, request, isSecure);
         if (!isSecure && !acceptsPlain && !request.remoteAddress().getAddress().isLoopbackAddress()) {
-            return Login.refused(Response.error(403, "password authentication is denied over an unencrypted connection;" + " start the server with -cert.file and -key.file, or with -plainLogin on a trusted network"));
+            return Login.rejected(Response.error(403, "password authentication is denied over an unencrypted connection;" + " start the server with -cert.file and -key.file, or with -plainLogin on a trusted network"));
         }
         Optional<Identity> identity = header.flatMap(value -> identity(value, known));
-        return identity.isPresent() ? as(identity.get(), false, request, isSecure) : Login.refused(
+        return identity.isPresent() ? as(identity.get(), false, request, isSecure) : Login.rejected(
                 Response.error(401, "log in with an access key: use its id as the user name and its secret as the password")
                         .header("WWW-Authenticate", "Basic realm=\"Kelp\", charset=\"UTF-8\""));
     }

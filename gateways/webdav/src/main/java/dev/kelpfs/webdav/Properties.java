@@ -25,9 +25,9 @@ import java.util.List;
 record Properties(DavTree tree) {
     private static final int MULTI_STATUS = 207;
     private static final int PAGE = 1000;
-    private static final int MOST_BELOW = 20_000;
+    private static final int MAX_DESCENDANTS = 20_000;
     /** Maximum size of a response for a whole tree, which is built in memory. */
-    private static final int MOST_CHARACTERS = 64 << 20;
+    private static final int MAX_RESPONSE_CHARACTERS = 64 << 20;
     private static final String BEGIN = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<D:multistatus xmlns:D=\"DAV:\">\n";
     private static final String END = "</D:multistatus>\n";
     private static final String TYPE = "application/xml; charset=utf-8";
@@ -35,12 +35,12 @@ record Properties(DavTree tree) {
     private record Found(EntryPath path, Entry entry) {}
 
     /** Per-request listing context. */
-    private record Listing(DavCall call, PropertyRequest wanted, Locks locks) {}
+    private record Listing(DavCall call, PropertyRequest requested, Locks locks) {}
 
     Response find(DavCall call) throws IOException {
         EntryPath path = call.path();
         Entry entry = tree.require(call, path);
-        if (!tree.access().shows(call.caller(), path)) throw DavTree.denied(call, path);
+        if (!tree.access().isVisible(call.caller(), path)) throw DavTree.denied(call, path);
         Listing listing = new Listing(call, PropertyRequest.parse(call.document()), tree.locks().read());
         Depth depth = EntryMode.isDirectory(entry) ? call.depth(Depth.INFINITY) : Depth.ZERO;
         StringBuilder out = new StringBuilder(BEGIN);
@@ -56,11 +56,11 @@ record Properties(DavTree tree) {
                 }
             }
             case INFINITY -> {
-                List<Found> below = new ArrayList<>();
-                collect(call, path, below);
-                for (Found found : below) {
+                List<Found> descendants = new ArrayList<>();
+                collect(call, path, descendants);
+                for (Found found : descendants) {
                     write(listing, found.path, found.entry, out);
-                    if (out.length() > MOST_CHARACTERS) throw new HttpException(403, "response is too large; use Depth: 1");
+                    if (out.length() > MAX_RESPONSE_CHARACTERS) throw new HttpException(403, "response is too large; use Depth: 1");
                 }
             }
         }
@@ -94,7 +94,7 @@ record Properties(DavTree tree) {
     private void writeAll(Listing listing, EntryPath directory, List<Entry> entries, StringBuilder out) {
         for (Entry entry : entries) {
             EntryPath path = directory.child(entry.getName());
-            if (tree.access().shows(listing.call.caller(), path)) write(listing, path, entry, out);
+            if (tree.access().isVisible(listing.call.caller(), path)) write(listing, path, entry, out);
         }
     }
 
@@ -103,24 +103,24 @@ record Properties(DavTree tree) {
      *
      * @throws HttpException 403 if there are too many entries for one response
      */
-    private void collect(DavCall call, EntryPath directory, List<Found> below) throws IOException {
-        List<Found> here = new ArrayList<>();
+    private void collect(DavCall call, EntryPath directory, List<Found> descendants) throws IOException {
+        List<Found> children = new ArrayList<>();
         tree.files().list(directory, NameRange.ALL, entry -> {
             EntryPath path = directory.child(entry.getName());
-            if (tree.access().shows(call.caller(), path)) here.add(new Found(path, entry));
-            return below.size() + here.size() <= MOST_BELOW;
+            if (tree.access().isVisible(call.caller(), path)) children.add(new Found(path, entry));
+            return descendants.size() + children.size() <= MAX_DESCENDANTS;
         });
-        for (Found found : here) {
-            below.add(found);
-            if (below.size() > MOST_BELOW) {
-                throw new HttpException(403, "the tree has more than " + MOST_BELOW + " entries; list each directory with Depth: 1");
+        for (Found found : children) {
+            descendants.add(found);
+            if (descendants.size() > MAX_DESCENDANTS) {
+                throw new HttpException(403, "the tree has more than " + MAX_DESCENDANTS + " entries; list each directory with Depth: 1");
             }
-            if (EntryMode.isDirectory(found.entry)) collect(call, found.path, below);
+            if (EntryMode.isDirectory(found.entry)) collect(call, found.path, descendants);
         }
     }
 
     private void write(Listing listing, EntryPath path, Entry entry, StringBuilder out) {
-        listing.wanted.write(new LiveProperties.Source(path, entry, DavTree.tag(entry), listing.locks, at ->
+        listing.requested.write(new LiveProperties.Source(path, entry, DavTree.tag(entry), listing.locks, at ->
                 tree.urls().url(at, at.equals(path) && EntryMode.isDirectory(entry))), out);
     }
 
@@ -129,7 +129,7 @@ record Properties(DavTree tree) {
         tree.requireAllowed(call, Use.WRITE, path);
         PropertyUpdate update = PropertyUpdate.parse(call.document());
         Entry entry = tree.require(call, path);
-        if (!update.isRefused()) {
+        if (!update.isRejected()) {
             tree.files().change(List.of(path), changes -> {
                 Entry current = changes.find(path).orElseThrow(() -> new HttpException(404, path + " does not exist"));
                 tree.locks().read().requireUnlocked(path, call.submitted());

@@ -1,6 +1,6 @@
 package dev.kelpfs.webdav;
 
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
@@ -78,7 +78,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
      * @param bytes content length, or -1 if unknown
      */
     Entry store(EntryPath path, InputStream content, long bytes, String type, Replacement replacement) throws IOException {
-        WriteTerms terms = WriteTerms.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
+        WriteSpec terms = WriteSpec.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
         return tree.files().write(path, content, terms, written -> written, written ->
                 tree.files().change(List.of(path), changes -> {
                     Optional<Entry> current = changes.find(path);
@@ -110,7 +110,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         Optional<String> text = request.header("x-oc-mtime");
         try {
             return text.map(seconds -> (long) Double.parseDouble(seconds));
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException malformed) {
             throw new HttpException(400, "X-OC-Mtime header must be seconds since the epoch, got " + text.orElse(""));
         }
     }

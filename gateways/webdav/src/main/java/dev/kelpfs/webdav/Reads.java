@@ -24,7 +24,7 @@ import java.util.List;
 /** Handles GET and HEAD: serves a file's content or a directory listing page. */
 record Reads(DavTree tree, RangeResponses ranges) {
     private static final String OCTET_STREAM = "application/octet-stream";
-    private static final int MOST_LISTED = 10_000;
+    private static final int MAX_LISTED = 10_000;
 
     Response get(DavCall call) throws IOException, InterruptedException {
         EntryPath path = call.path();
@@ -58,9 +58,9 @@ record Reads(DavTree tree, RangeResponses ranges) {
 
     /** Returns a file's content, fetching it first if it is in remote storage. */
     static ContentSource content(DavTree tree, EntryPath path, Entry entry) throws IOException {
-        Entry here = tree.files().fetch(path, entry);
-        if (!here.getContent().isEmpty()) return new InMemoryContent(here.getContent().toByteArray());
-        return tree.files().content(here.getChunksList(), EntryContent.size(here));
+        Entry local = tree.files().fetch(path, entry);
+        if (!local.getContent().isEmpty()) return new InMemoryContent(local.getContent().toByteArray());
+        return tree.files().content(local.getChunksList(), EntryContent.size(local));
     }
 
     /** Placeholder that supplies only the length, for requests that do not read the content. */
@@ -77,11 +77,11 @@ record Reads(DavTree tree, RangeResponses ranges) {
     }
 
     private Response page(DavCall call, EntryPath directory) throws IOException {
-        if (!tree.access().shows(call.caller(), directory)) throw DavTree.denied(call, directory);
+        if (!tree.access().isVisible(call.caller(), directory)) throw DavTree.denied(call, directory);
         List<Entry> entries = new ArrayList<>();
         tree.files().list(directory, NameRange.ALL, entry -> {
-            if (tree.access().shows(call.caller(), directory.child(entry.getName()))) entries.add(entry);
-            return entries.size() < MOST_LISTED;
+            if (tree.access().isVisible(call.caller(), directory.child(entry.getName()))) entries.add(entry);
+            return entries.size() < MAX_LISTED;
         });
         String title = XmlText.escape(tree.urls().url(directory, true));
         StringBuilder out = new StringBuilder("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>").append(title)
@@ -93,7 +93,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
             out.append("<li><a href=\"").append(XmlText.escape(url)).append("\">")
                     .append(XmlText.escape(entry.getName())).append(isDirectory ? "/" : "").append("</a></li>\n");
         }
-        if (entries.size() == MOST_LISTED) out.append("<li>… and more; use a WebDAV client to see all entries</li>\n");
+        if (entries.size() == MAX_LISTED) out.append("<li>… and more; use a WebDAV client to see all entries</li>\n");
         return Response.of(200).header("Content-Type", "text/html; charset=utf-8").body(out.append("</ul></body></html>\n").toString());
     }
 }

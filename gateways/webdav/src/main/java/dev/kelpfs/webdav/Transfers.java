@@ -36,10 +36,10 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         tree.requireTreeAllowed(call, Use.READ, from);
         tree.requireTreeAllowed(call, Use.DELETE, from);
         DavTree.requirePreconditions(call.request(), Optional.of(source));
-        boolean isReplaced = requireFree(call, from, to);
+        boolean isReplaced = checkDestination(call, from, to);
         if (EntryMode.isDirectory(source)) tree.requireNewPathsAllowed(call, from, to);
         tree.locks().read().requireTreeUnlocked(from, call.submitted());
-        place(from, source, to, isReplaced);
+        moveEntry(from, source, to, isReplaced);
         tree.locks().removeBelow(from);
         return Response.of(isReplaced ? REPLACED : CREATED);
     }
@@ -53,7 +53,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         if (depth == Depth.INFINITY) tree.requireTreeAllowed(call, Use.READ, from);
         else tree.requireAllowed(call, Use.READ, from);
         DavTree.requirePreconditions(call.request(), Optional.of(source));
-        boolean isReplaced = requireFree(call, from, to);
+        boolean isReplaced = checkDestination(call, from, to);
         boolean isFile = !EntryMode.isDirectory(source) && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
         if (isFile) copyFile(from, source, to);
         else copyTree(call, from, source, to, isReplaced, depth == Depth.INFINITY);
@@ -65,7 +65,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
      * path's rules may forbid moving it afterwards.
      */
     private void copyTree(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep) throws IOException {
-        EntryPath old = beside(to);
+        EntryPath old = temporarySibling(to);
         if (isReplaced) tree.files().rename(to, old);
         try {
             copy(call, from, source, to, isDeep);
@@ -76,8 +76,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
                     if (tree.files().find(to).isPresent()) tree.files().rename(to, to.parent().child(to.name() + old.name()));
                     tree.files().rename(old, to);
                 }
-            } catch (IOException | RuntimeException left) {
-                failed.addSuppressed(left);
+            } catch (IOException | RuntimeException cleanupFailure) {
+                failed.addSuppressed(cleanupFailure);
             }
             throw failed;
         }
@@ -97,7 +97,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
             for (Entry child : children) deleteCopies(from.child(child.getName()), to.child(child.getName()));
         }
         tree.files().change(List.of(to), changes -> {
-            Optional<Entry> copy = changes.find(to).filter(there -> isCopy(source.get(), there));
+            Optional<Entry> copy = changes.find(to).filter(existing -> isCopy(source.get(), existing));
             if (copy.isPresent() && (!EntryMode.isDirectory(copy.get()) || changes.isEmpty(to))) changes.delete(to);
             return to;
         });
@@ -106,12 +106,12 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     /**
      * Returns whether an entry is a copy of the source. Copies keep the source's modification time, to the nanosecond.
      */
-    private static boolean isCopy(Entry source, Entry there) {
+    private static boolean isCopy(Entry source, Entry existing) {
         boolean isDirectory = EntryMode.isDirectory(source);
-        if (isDirectory || EntryMode.isDirectory(there)) return isDirectory && EntryMode.isDirectory(there);
-        return EntryContent.size(source) == EntryContent.size(there)
-                && source.getAttributes().getMtime() == there.getAttributes().getMtime()
-                && source.getAttributes().getMtimeNs() == there.getAttributes().getMtimeNs();
+        if (isDirectory || EntryMode.isDirectory(existing)) return isDirectory && EntryMode.isDirectory(existing);
+        return EntryContent.size(source) == EntryContent.size(existing)
+                && source.getAttributes().getMtime() == existing.getAttributes().getMtime()
+                && source.getAttributes().getMtimeNs() == existing.getAttributes().getMtimeNs();
     }
 
     /**
@@ -120,7 +120,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
      * @return whether an existing entry will be replaced
      * @throws HttpException if the destination is not writable
      */
-    private boolean requireFree(DavCall call, EntryPath from, EntryPath to) throws IOException {
+    private boolean checkDestination(DavCall call, EntryPath from, EntryPath to) throws IOException {
         if (to.equals(from) || to.isBelow(from) || from.isBelow(to)) {
             throw new HttpException(403, "cannot copy or move " + from + " to " + to + ": one contains the other");
         }
@@ -145,13 +145,13 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
      * Moves an entry to its destination. A file replaces a file atomically; any other existing entry is moved aside
      * first.
      */
-    private void place(EntryPath from, Entry source, EntryPath to, boolean isReplaced) throws IOException {
+    private void moveEntry(EntryPath from, Entry source, EntryPath to, boolean isReplaced) throws IOException {
         boolean isFile = !EntryMode.isDirectory(source) && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
         if (!isReplaced || isFile) {
             tree.files().rename(from, to);
             return;
         }
-        EntryPath old = beside(to);
+        EntryPath old = temporarySibling(to);
         tree.files().rename(to, old);
         try {
             tree.files().rename(from, to);
@@ -163,7 +163,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     }
 
     /** Returns an unused name in the same directory. */
-    private EntryPath beside(EntryPath path) {
+    private EntryPath temporarySibling(EntryPath path) {
         byte[] suffix = new byte[SUFFIX_BYTES];
         random.nextBytes(suffix);
         return path.parent().child(".webdav-" + HexFormat.of().formatHex(suffix));
@@ -198,9 +198,9 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
 
     private void copyFile(EntryPath from, Entry source, EntryPath to) throws IOException {
         Reads.requireReadable(from, source);
-        Entry here = tree.files().fetch(from, source);
-        long bytes = EntryContent.size(here);
-        try (InputStream content = StoredContent.open(tree.files(), here, 0, bytes)) {
+        Entry local = tree.files().fetch(from, source);
+        long bytes = EntryContent.size(local);
+        try (InputStream content = StoredContent.open(tree.files(), local, 0, bytes)) {
             uploads.store(to, content, bytes, source.getAttributes().getMime(), _ -> {
                 Entry.Builder copy = Entry.newBuilder().putAllExtended(source.getExtendedMap());
                 LockAttributes.ALL.forEach(copy::removeExtended);

@@ -56,9 +56,9 @@ record UrlPaths(EntryPath root) {
         if (authority < 0) return url;
         int path = url.indexOf('/', authority + 3);
         String host = path < 0 ? url.substring(authority + 3) : url.substring(authority + 3, path);
-        boolean isHere = host.equalsIgnoreCase(request.header("host").orElse(""))
+        boolean isSameHost = host.equalsIgnoreCase(request.header("host").orElse(""))
                 || host.equalsIgnoreCase(request.header("x-forwarded-host").orElse(""));
-        if (!isHere) throw new HttpException(BAD_GATEWAY, host + " is a different server; files can only be copied or moved within this server");
+        if (!isSameHost) throw new HttpException(BAD_GATEWAY, host + " is a different server; files can only be copied or moved within this server");
         return path < 0 ? "/" : url.substring(path);
     }
 
@@ -70,17 +70,17 @@ record UrlPaths(EntryPath root) {
 
     private EntryPath entry(String path) {
         try {
-            EntryPath inside = EntryPath.parse(path);
-            return root.isRoot() ? inside : inside.isRoot() ? root : EntryPath.parse(root.toString() + inside);
-        } catch (EntryPathException wrong) {
-            throw new HttpException(400, String.valueOf(wrong.getMessage()));
+            EntryPath relative = EntryPath.parse(path);
+            return root.isRoot() ? relative : relative.isRoot() ? root : EntryPath.parse(root.toString() + relative);
+        } catch (EntryPathException invalid) {
+            throw new HttpException(400, String.valueOf(invalid.getMessage()));
         }
     }
 
     /** Returns the encoded URL path, with a trailing slash for a directory. */
     String url(EntryPath path, boolean isDirectory) {
-        String inside = root.isRoot() ? path.toString() : path.toString().substring(root.toString().length());
-        String encoded = PercentCoding.encodePath(inside);
+        String relative = root.isRoot() ? path.toString() : path.toString().substring(root.toString().length());
+        String encoded = PercentCoding.encodePath(relative);
         return isDirectory && !encoded.endsWith("/") ? encoded + "/" : encoded;
     }
 }

@@ -1,6 +1,6 @@
 package dev.kelpfs.webdav;
 
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.identity.Identities;
@@ -26,8 +26,8 @@ public record WebDavConfig(
      *
      * @param chunkBytes maximum chunk size; 0 leaves it unset
      */
-    public record Storage(WriteTerms.Place place, int chunkBytes) {
-        public static final Storage BY_RULES = new Storage(WriteTerms.Place.ANY, 0);
+    public record Storage(WriteSpec.Place place, int chunkBytes) {
+        public static final Storage BY_RULES = new Storage(WriteSpec.Place.ANY, 0);
     }
 
     /** Creates settings that serve the whole tree over plain HTTP. */

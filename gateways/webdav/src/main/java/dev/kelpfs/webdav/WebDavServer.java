@@ -80,7 +80,7 @@ public final class WebDavServer {
         ServerEnvironment environment = server.environment();
         DavTree tree = new DavTree(files, new UrlPaths(config.root()), new FileAccess(files, identities, environment.clock()),
                 new StoredLocks(files, environment.clock()), environment.clock());
-        provideRoot(tree);
+        ensureRoot(tree);
         Reads reads = new Reads(tree, new RangeResponses(RangeRules.STANDARD, environment.random()));
         PutRequests uploads = new PutRequests(tree, config.storage());
         Directories directories = new Directories(tree);
@@ -91,7 +91,7 @@ public final class WebDavServer {
                 tree, new Logins(identities, config.https().isPresent(), config.acceptsPlainLogins(), config.proxies()),
                 Map.ofEntries(
                         Map.entry("GET", reads::get), Map.entry("HEAD", reads::get), Map.entry("PUT", uploads::put),
-                        Map.entry("MKCOL", directories::make), Map.entry("DELETE", directories::delete),
+                        Map.entry("MKCOL", directories::create), Map.entry("DELETE", directories::delete),
                         Map.entry("COPY", transfers::copy), Map.entry("MOVE", transfers::move),
                         Map.entry("PROPFIND", properties::find), Map.entry("PROPPATCH", properties::change),
                         Map.entry("LOCK", locks::lock), Map.entry("UNLOCK", locks::unlock)));
@@ -103,7 +103,7 @@ public final class WebDavServer {
         server.listen();
     }
 
-    private static void provideRoot(DavTree tree) throws IOException {
+    private static void ensureRoot(DavTree tree) throws IOException {
         EntryPath root = tree.urls().root();
         if (root.isRoot() || tree.files().find(root).isPresent()) return;
         tree.files().change(List.of(root), changes -> {

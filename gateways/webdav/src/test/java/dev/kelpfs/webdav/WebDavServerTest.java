@@ -85,7 +85,7 @@ class WebDavServerTest {
 
     /** Sends a request; {@code headers} alternates names and values. */
     private static HttpResponse<String> send(String method, String url, String body, String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(Await.LONGEST)
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(Await.MAX_TIMEOUT)
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (headers.length > 0) request.headers(headers);
         return HTTP.send(request.build(), BodyHandlers.ofString());
@@ -116,13 +116,13 @@ class WebDavServerTest {
     }
 
     @Test
-    void litmusFindsNoFault() throws Exception {
+    void passesLitmus() throws Exception {
         ClientPrograms.requireInstalled("litmus");
         programs.succeeds(Path.of("webdav-litmus").toAbsolutePath().toString(), "http://" + HOST + ":" + port);
     }
 
     @Test
-    void rcloneCopiesADirectoryWithItsTimes() throws Exception {
+    void rclonePreservesModificationTimes() throws Exception {
         Path source = Files.createDirectories(work.resolve("source/a b"));
         Files.write(source.resolve("ü#%&.bin"), new Seed(37).bytes(3_000_000));
         Files.createFile(source.resolve("empty"));
@@ -139,7 +139,7 @@ class WebDavServerTest {
     }
 
     @Test
-    void anUploadThatBreaksOffLeavesTheOldFile() throws Exception {
+    void abortedUploadKeepsOldFile() throws Exception {
         Files.writeString(work.resolve("old"), "the old content");
         programs.succeeds("curl", "-sf", "-T", "old", dav("precious"));
         try (Socket broken = new Socket(HOST, port)) {
@@ -157,14 +157,14 @@ class WebDavServerTest {
 
     /** Regression test: a failed copy used to delete the whole destination. */
     @Test
-    void aCopyThatFailsLeavesWhatOthersStoreInItsTarget() throws Exception {
+    void failedCopyKeepsConcurrentWrites() throws Exception {
         setReadOnly("/copied/z");
         for (int i = 0; i < 100; i++) send("PUT", filer("copies/a" + i), "a");
         send("PUT", filer("copies/z"), "z");
 
-        copyWhileOthersStore("copied/first");
+        copyWithConcurrentWrite("copied/first");
         assertThat(code("GET", "copied/first", "")).isEqualTo(200);
-        copyWhileOthersStore("copied/second");
+        copyWithConcurrentWrite("copied/second");
         assertThat(code("GET", "copied/first", "")).as("the destination that would have been replaced").isEqualTo(200);
         assertThat(code("GET", "copied/a0", "")).as("a copied file").isEqualTo(404);
         List<String> places = Pattern.compile("copied[.]webdav-[0-9a-f]{16}").matcher(send("GET", filer(""), "").body())
@@ -173,7 +173,7 @@ class WebDavServerTest {
         assertThat(code("GET", places.getFirst() + "/second", "")).isEqualTo(200);
     }
 
-    private static void copyWhileOthersStore(String path) throws Exception {
+    private static void copyWithConcurrentWrite(String path) throws Exception {
         boolean isStored = false;
         while (!isStored) {
             FutureTask<Integer> copy = new FutureTask<>(() -> code("COPY", "copies", "", "Destination", dav("copied")));
@@ -187,7 +187,7 @@ class WebDavServerTest {
     }
 
     @Test
-    void aRequestThroughAProxyNeedsALogin() throws Exception {
+    void proxiedRequestRequiresAuthentication() throws Exception {
         assertThat(status("-H", "X-Forwarded-For: 10.0.0.1", dav(""))).isEqualTo("401");
     }
 
@@ -246,7 +246,7 @@ class WebDavServerTest {
     }
 
     @Test
-    void anExclusiveLockRejectsWritesWithoutItsToken() throws Exception {
+    void exclusiveLockRejectsWritesWithoutToken() throws Exception {
         String lock = "<lockinfo xmlns=\"DAV:\"><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>";
         code("PUT", "locked", "old");
         String token = send("LOCK", dav("locked"), lock).headers().firstValue("Lock-Token").orElseThrow();

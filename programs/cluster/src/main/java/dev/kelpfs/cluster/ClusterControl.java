@@ -41,7 +41,7 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     /** Starts the runtimes that all clusters share. */
     public ClusterControl() {
         NettySettings.apply();
-        EarlyClasses.load();
+        ClassPreloader.load();
         // The portable disk avoids native calls, which the host JVM would warn about.
         runtimes = new ClusterRuntime(RealDisk.portable());
     }
@@ -95,7 +95,7 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     private static Map<String, String> change(LocalCluster cluster, String state) throws IOException {
         switch (state) {
             case "away" -> cluster.stopVolumes();
-            case "back" -> cluster.returnVolumes();
+            case "back" -> cluster.restartVolumes();
             case "full", "free" -> cluster.setFull(state.equals("full"));
             default -> throw new IllegalArgumentException("expected away, back, full or free, got " + state);
         }
@@ -105,15 +105,15 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     private static Map<String, String> changeMaster(LocalCluster cluster, String state) throws IOException {
         switch (state) {
             case "away" -> cluster.stopMaster();
-            case "back" -> cluster.returnMaster();
+            case "back" -> cluster.restartMaster();
             default -> throw new IllegalArgumentException("expected away or back, got " + state);
         }
         return Map.of();
     }
 
     private String random(int bytes) {
-        byte[] chosen = new byte[bytes];
-        runtimes.random().nextBytes(chosen);
-        return HexFormat.of().withUpperCase().formatHex(chosen);
+        byte[] randomBytes = new byte[bytes];
+        runtimes.random().nextBytes(randomBytes);
+        return HexFormat.of().withUpperCase().formatHex(randomBytes);
     }
 }

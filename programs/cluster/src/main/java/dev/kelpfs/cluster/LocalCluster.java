@@ -27,8 +27,8 @@ final class LocalCluster implements AutoCloseable {
      */
     private static final GrowthSettings ONE_VOLUME = new GrowthSettings(1, 1, 1, 1, 0.9, false, false);
     private static final int MAX_VOLUMES = 10_000;
-    private static final int RETURN_TRIES = 600;
-    private static final long RETURN_PAUSE_NANOS = 50_000_000;
+    private static final int MAX_WRITABLE_POLLS = 600;
+    private static final long POLL_INTERVAL_NANOS = 50_000_000;
 
     private final FillableDisk disk;
     private final AccessKey key;
@@ -62,28 +62,28 @@ final class LocalCluster implements AutoCloseable {
      * Starts a successor to the stopped master with all committed state, and blocks until the cluster is writable
      * again.
      */
-    void returnMaster() throws IOException {
+    void restartMaster() throws IOException {
         cluster.master().start();
         awaitWritable();
     }
 
-    /** Ends the volume server; {@link #returnVolumes} brings it back with its data. */
+    /** Ends the volume server; {@link #restartVolumes} brings it back with its data. */
     void stopVolumes() {
         cluster.volumeServer().stop();
     }
 
     /** Restarts the volume server and blocks until the cluster is writable again. */
-    void returnVolumes() throws IOException {
+    void restartVolumes() throws IOException {
         cluster.volumeServer().start();
         awaitWritable();
     }
 
     private void awaitWritable() throws IOException {
         HttpURLConnection last = null;
-        for (int i = 0; i < RETURN_TRIES; i++) {
+        for (int i = 0; i < MAX_WRITABLE_POLLS; i++) {
             last = (HttpURLConnection) URI.create("http://" + master().http() + "/dir/assign").toURL().openConnection();
             if (last.getResponseCode() == HttpURLConnection.HTTP_OK) return;
-            LockSupport.parkNanos(RETURN_PAUSE_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
         throw new IOException("the volume server did not re-register with the master: status " + (last == null ? 0 : last.getResponseCode()));
     }
@@ -96,7 +96,7 @@ final class LocalCluster implements AutoCloseable {
         disk.setFull(isFull);
         if (isFull) return;
         stopVolumes();
-        returnVolumes();
+        restartVolumes();
     }
 
     AccessKey key() {

@@ -64,8 +64,8 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
     private static Map<String, String> respond(Function<List<String>, Map<String, String>> servers, List<String> request) {
         try {
             return servers.apply(request);
-        } catch (RuntimeException refused) {
-            return Map.of(FAILED, String.valueOf(refused.getMessage()));
+        } catch (RuntimeException failure) {
+            return Map.of(FAILED, String.valueOf(failure.getMessage()));
         }
     }
 

@@ -27,7 +27,7 @@ public final class EmbeddedKelp implements AutoCloseable {
     private final TemporaryDirectory directory;
     private final Map<String, String> addresses;
     private final Faults faults = new Faults(this);
-    private final Thread atExit = new Thread(this::end, "kelp-exit");
+    private final Thread shutdownHook = new Thread(this::shutdown, "kelp-exit");
     @GuardedBy("this")
     private boolean closed;
 
@@ -44,13 +44,13 @@ public final class EmbeddedKelp implements AutoCloseable {
      * @throws UncheckedIOException if its files or ports are unavailable
      */
     public static EmbeddedKelp start(String... buckets) {
-        TemporaryDirectory directory = TemporaryDirectory.make();
+        TemporaryDirectory directory = TemporaryDirectory.create();
         List<String> request = new ArrayList<>(List.of("start", directory.data().toString()));
         request.addAll(List.of(buckets));
         @Nullable EmbeddedKelp started = null;
         try {
-            started = new EmbeddedKelp(directory, Servers.ask(request));
-            Runtime.getRuntime().addShutdownHook(started.atExit);
+            started = new EmbeddedKelp(directory, Servers.call(request));
+            Runtime.getRuntime().addShutdownHook(started.shutdownHook);
             return started;
         } finally {
             if (started == null) directory.close();
@@ -59,17 +59,17 @@ public final class EmbeddedKelp implements AutoCloseable {
 
     /** Returns the S3 endpoint. Clients must use path-style addressing: {@code forcePathStyle(true)}. */
     public URI endpoint() {
-        return URI.create(named("endpoint"));
+        return URI.create(property("endpoint"));
     }
 
     /** Returns the id of an access key with full permissions. */
     public String accessKey() {
-        return named("accessKey");
+        return property("accessKey");
     }
 
     /** Returns the secret of that access key. */
     public String secretKey() {
-        return named("secretKey");
+        return property("secretKey");
     }
 
     /** Returns the region to configure in S3 clients. */
@@ -79,7 +79,7 @@ public final class EmbeddedKelp implements AutoCloseable {
 
     /** Returns the filer's HTTP endpoint. Buckets are under {@code /buckets/}. */
     public URI filer() {
-        return URI.create(named("filer"));
+        return URI.create(property("filer"));
     }
 
     /**
@@ -87,12 +87,12 @@ public final class EmbeddedKelp implements AutoCloseable {
      * {@code /buckets/}.
      */
     public URI files() {
-        return URI.create(named("files"));
+        return URI.create(property("files"));
     }
 
     /** Returns the master address in the form that Kelp clients expect: {@code host:port.grpcPort}. */
     public String master() {
-        return named("master");
+        return property("master");
     }
 
     /** Returns the directory in which the servers store file data until {@link #close}. */
@@ -107,10 +107,10 @@ public final class EmbeddedKelp implements AutoCloseable {
 
     /** Changes a server's state. See {@code dev.kelpfs.cluster.ClusterControl} for the valid arguments. */
     void change(String server, String state) {
-        Servers.ask(List.of(server, named("cluster"), state));
+        Servers.call(List.of(server, property("cluster"), state));
     }
 
-    private String named(String name) {
+    private String property(String name) {
         String value = addresses.get(name);
         if (value == null) throw new IllegalStateException("the servers did not report their " + name);
         return value;
@@ -119,20 +119,20 @@ public final class EmbeddedKelp implements AutoCloseable {
     /** Stops the servers and deletes all data. Idempotent. */
     @Override
     public void close() {
-        if (!end()) return;
+        if (!shutdown()) return;
         try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException exiting) {
             // The JVM is exiting; the hook will be a no-op.
         }
     }
 
-    private synchronized boolean end() {
+    private synchronized boolean shutdown() {
         if (closed) return false;
         closed = true;
         faults.close();
         try {
-            Servers.ask(List.of("stop", named("cluster")));
+            Servers.call(List.of("stop", property("cluster")));
         } finally {
             directory.close();
         }

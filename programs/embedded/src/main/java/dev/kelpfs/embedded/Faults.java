@@ -42,7 +42,7 @@ public final class Faults {
     /**
      * Stops the volume server, which holds all file data. It restarts with its data intact when the fault is closed.
      */
-    public Fault volumeServerAway() {
+    public Fault volumeServerDown() {
         kelp.change(VOLUMES, "away");
         return () -> kelp.change(VOLUMES, "back");
     }
@@ -57,7 +57,7 @@ public final class Faults {
      * Leaves the cluster without a leader. Reads still work; whether writes succeed depends on what the servers have
      * cached.
      */
-    public Fault masterAway() {
+    public Fault masterDown() {
         kelp.change(MASTER, "away");
         return () -> kelp.change(MASTER, "back");
     }
@@ -67,7 +67,7 @@ public final class Faults {
      * takes over. Blocks until the cluster is writable again.
      */
     public void changeLeader() {
-        masterAway().close();
+        masterDown().close();
     }
 
     /** Returns the S3 endpoint behind a fault-injecting proxy. Clients must use it to see network faults. */
@@ -77,9 +77,9 @@ public final class Faults {
 
     /** Delays every response by the given duration. */
     public Fault slow(Duration delay) {
-        FaultyNetwork changed = network();
-        changed.delay(delay);
-        return () -> changed.delay(Duration.ZERO);
+        FaultyNetwork proxy = network();
+        proxy.delay(delay);
+        return () -> proxy.delay(Duration.ZERO);
     }
 
     /**
@@ -87,9 +87,9 @@ public final class Faults {
      * accepted.
      */
     public Fault unreachable() {
-        FaultyNetwork changed = network();
-        changed.cut(true);
-        return () -> changed.cut(false);
+        FaultyNetwork proxy = network();
+        proxy.cut(true);
+        return () -> proxy.cut(false);
     }
 
     /** Truncates the next response that exceeds this many bytes, including headers. Later responses are unaffected. */

@@ -88,18 +88,18 @@ final class FaultyNetwork implements AutoCloseable {
             close(client, target);
             throw refused;
         }
-        start(() -> pass(client, target, false));
-        start(() -> pass(target, client, true));
+        start(() -> forward(client, target, false));
+        start(() -> forward(target, client, true));
     }
 
-    private void pass(Socket from, Socket to, boolean areAnswers) {
+    private void forward(Socket from, Socket to, boolean isResponse) {
         byte[] buffer = new byte[BUFFER_BYTES];
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                if (areAnswers && delayMillis > 0) Thread.sleep(delayMillis);
-                long left = areAnswers ? breakAfter.get() : NEVER;
+                if (isResponse && delayMillis > 0) Thread.sleep(delayMillis);
+                long left = isResponse ? breakAfter.get() : NEVER;
                 if (left != NEVER && left <= read && breakAfter.compareAndSet(left, NEVER)) {
                     out.write(buffer, 0, (int) left);
                     break;
@@ -121,7 +121,7 @@ final class FaultyNetwork implements AutoCloseable {
             open.remove(socket);
             try {
                 socket.close();
-            } catch (IOException gone) {
+            } catch (IOException ignored) {
                 // Already closed.
             }
         }
@@ -135,7 +135,7 @@ final class FaultyNetwork implements AutoCloseable {
     public void close() {
         try {
             listening.close();
-        } catch (IOException gone) {
+        } catch (IOException ignored) {
             // Already closed.
         }
         closeAll();

@@ -29,15 +29,15 @@ final class NewerJava {
     static Path find() {
         for (Path home : homes()) {
             Path java = home.resolve("bin/java");
-            if (version(home) >= Servers.JAVA && Files.isExecutable(java)) return java;
+            if (version(home) >= Servers.MIN_JAVA_VERSION && Files.isExecutable(java)) return java;
         }
-        throw new IllegalStateException("the Kelp servers require Java " + Servers.JAVA + " or later; this JVM is Java " + Runtime.version().feature() + " and no newer one was found. Install JDK " + Servers.JAVA + ", or set " + VARIABLE + " or -D" + PROPERTY + " to its directory");
+        throw new IllegalStateException("the Kelp servers require Java " + Servers.MIN_JAVA_VERSION + " or later; this JVM is Java " + Runtime.version().feature() + " and no newer one was found. Install JDK " + Servers.MIN_JAVA_VERSION + ", or set " + VARIABLE + " or -D" + PROPERTY + " to its directory");
     }
 
     private static List<Path> homes() {
         List<Path> homes = new ArrayList<>();
-        for (String given : new String[] {System.getProperty(PROPERTY), System.getenv(VARIABLE), System.getenv("JAVA_HOME")}) {
-            if (given != null && !given.isEmpty()) homes.add(Path.of(given));
+        for (String configured : new String[] {System.getProperty(PROPERTY), System.getenv(VARIABLE), System.getenv("JAVA_HOME")}) {
+            if (configured != null && !configured.isEmpty()) homes.add(Path.of(configured));
         }
         System.getenv().forEach((name, value) -> {
             if (name.matches("JAVA_?[0-9]+_HOME(_.*)?|JAVA_HOME_.*")) homes.add(Path.of(value));
@@ -47,12 +47,12 @@ final class NewerJava {
                 Path.of("/usr/lib/jvm"), Path.of("/usr/java"), Path.of("/opt/java"), Path.of("/opt"),
                 user.resolve(".sdkman/candidates/java"), user.resolve(".jdks"), user.resolve(".gradle/jdks"),
                 Path.of("/Library/Java/JavaVirtualMachines"))) {
-            homes.addAll(below(parent));
+            homes.addAll(candidatesIn(parent));
         }
         return homes;
     }
 
-    private static List<Path> below(Path parent) {
+    private static List<Path> candidatesIn(Path parent) {
         List<Path> homes = new ArrayList<>();
         if (!Files.isDirectory(parent)) return homes;
         try (DirectoryStream<Path> children = Files.newDirectoryStream(parent)) {

@@ -47,15 +47,15 @@ final class ServerClasses extends ClassLoader {
         current.setContextClassLoader(classes);
         try {
             Object control = classes.loadClass(CONTROL).getConstructor().newInstance();
-            return request -> asked((Function<List<String>, Map<String, String>>) control, request, classes);
-        } catch (ReflectiveOperationException damaged) {
-            throw new IllegalStateException("the kelp-embedded jar is corrupt: " + damaged, damaged);
+            return request -> invoke((Function<List<String>, Map<String, String>>) control, request, classes);
+        } catch (ReflectiveOperationException corrupt) {
+            throw new IllegalStateException("the kelp-embedded jar is corrupt: " + corrupt, corrupt);
         } finally {
             current.setContextClassLoader(before);
         }
     }
 
-    private static Map<String, String> asked(
+    private static Map<String, String> invoke(
             Function<List<String>, Map<String, String>> control, List<String> request, ClassLoader classes) {
         Thread current = Thread.currentThread();
         ClassLoader before = current.getContextClassLoader();

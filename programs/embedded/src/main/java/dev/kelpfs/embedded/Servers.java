@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Servers {
     /** Minimum Java version that can run the servers. */
-    static final int JAVA = 25;
+    static final int MIN_JAVA_VERSION = 25;
 
     private static final Object LOCK = new Object();
     /** Null until first use. */
@@ -26,12 +26,12 @@ final class Servers {
      *
      * @throws IllegalStateException if the servers cannot be loaded
      */
-    static Map<String, String> ask(List<String> request) {
-        Function<List<String>, Map<String, String>> asked;
+    static Map<String, String> call(List<String> request) {
+        Function<List<String>, Map<String, String>> target;
         synchronized (LOCK) {
-            if (control == null) control = Runtime.version().feature() >= JAVA ? ServerClasses.load() : ChildProcess.start();
-            asked = control;
+            if (control == null) control = Runtime.version().feature() >= MIN_JAVA_VERSION ? ServerClasses.load() : ChildProcess.start();
+            target = control;
         }
-        return asked.apply(request);
+        return target.apply(request);
     }
 }

@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  * machine can delete it. Thread-safe.
  */
 final class TemporaryDirectory implements AutoCloseable {
-    private static final String NAME = "kelp-embedded-";
+    private static final String PREFIX = "kelp-embedded-";
     /**
      * Prefix of this JVM's directories, which cleanup skips: opening and closing the lock file would release the lock.
      */
-    private static final String OWN = NAME + ProcessHandle.current().pid() + "-";
-    private static final String LOCKED = "in-use";
+    private static final String OWN_PREFIX = PREFIX + ProcessHandle.current().pid() + "-";
+    private static final String LOCK_FILE = "in-use";
 
-    private final Path whole;
+    private final Path root;
     private final FileChannel lock;
 
-    private TemporaryDirectory(Path whole, FileChannel lock) {
-        this.whole = whole;
+    private TemporaryDirectory(Path root, FileChannel lock) {
+        this.root = root;
         this.lock = lock;
     }
 
@@ -39,14 +39,14 @@ final class TemporaryDirectory implements AutoCloseable {
      *
      * @throws UncheckedIOException if it cannot be created
      */
-    static TemporaryDirectory make() {
+    static TemporaryDirectory create() {
         try {
-            Path whole = Files.createTempDirectory(OWN);
-            FileChannel lock = FileChannel.open(whole.resolve(LOCKED), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            Path root = Files.createTempDirectory(OWN_PREFIX);
+            FileChannel lock = FileChannel.open(root.resolve(LOCK_FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             lock.lock();
-            Files.createDirectory(whole.resolve("data"));
-            deleteAbandoned(whole);
-            return new TemporaryDirectory(whole, lock);
+            Files.createDirectory(root.resolve("data"));
+            deleteAbandoned(root);
+            return new TemporaryDirectory(root, lock);
         } catch (IOException failed) {
             throw new UncheckedIOException("failed to create the Kelp data directory: " + failed.getMessage(), failed);
         }
@@ -54,7 +54,7 @@ final class TemporaryDirectory implements AutoCloseable {
 
     /** Returns the subdirectory for the owner's data. */
     Path data() {
-        return whole.resolve("data");
+        return root.resolve("data");
     }
 
     /**
@@ -62,9 +62,9 @@ final class TemporaryDirectory implements AutoCloseable {
      * tricked into deleting other files.
      */
     private static void deleteAbandoned(Path own) throws IOException {
-        try (DirectoryStream<Path> others = Files.newDirectoryStream(own.getParent(), NAME + "*")) {
+        try (DirectoryStream<Path> others = Files.newDirectoryStream(own.getParent(), PREFIX + "*")) {
             for (Path other : others) {
-                if (!other.getFileName().toString().startsWith(OWN) && isAbandoned(other, own)) delete(other);
+                if (!other.getFileName().toString().startsWith(OWN_PREFIX) && isAbandoned(other, own)) delete(other);
             }
         }
     }
@@ -74,7 +74,7 @@ final class TemporaryDirectory implements AutoCloseable {
             boolean isOwn = Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
                     && Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own));
             if (!isOwn) return false;
-            try (FileChannel lock = FileChannel.open(directory.resolve(LOCKED), StandardOpenOption.WRITE)) {
+            try (FileChannel lock = FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.WRITE)) {
                 return lock.tryLock() != null;
             }
         } catch (IOException used) {
@@ -87,9 +87,9 @@ final class TemporaryDirectory implements AutoCloseable {
     public void close() {
         try {
             lock.close();
-            delete(whole);
+            delete(root);
         } catch (IOException failed) {
-            throw new UncheckedIOException("failed to delete the Kelp data in " + whole + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("failed to delete the Kelp data in " + root + ": " + failed.getMessage(), failed);
         }
     }
 

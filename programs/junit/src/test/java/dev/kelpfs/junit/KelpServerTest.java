@@ -37,7 +37,7 @@ class KelpServerTest {
     @RegisterExtension static final KelpServer KELP = KelpServer.withBuckets(BUCKET);
 
     @Test
-    void filesAreStoredByNameAndById(S3Client s3, KelpClient ids, Path photos) throws IOException {
+    void storesFilesByPathAndById(S3Client s3, KelpClient ids, Path photos) throws IOException {
         put(s3, "2026/reef.jpg", "blue");
         assertThat(Files.readString(photos.resolve("2026/reef.jpg"))).isEqualTo("blue");
         StoredFile stored = ids.put(NewFile.of("green".getBytes(StandardCharsets.UTF_8)), Placement.DEFAULT);
@@ -47,7 +47,7 @@ class KelpServerTest {
     }
 
     @Test
-    void anotherServerHasItsOwnDataAndLeavesNone() {
+    void secondServerIsIsolatedAndCleansUp() {
         URI endpoint;
         Path data;
         try (EmbeddedKelp other = EmbeddedKelp.start("others"); S3Client s3 = AmazonClient.of(other)) {
@@ -66,13 +66,13 @@ class KelpServerTest {
     }
 
     @Test
-    void aVolumeServerGoesAndComesBackWithItsData() {
-        try (S3Client s3 = impatient(KELP.endpoint())) {
+    void dataSurvivesVolumeServerOutage() {
+        try (S3Client s3 = clientWithoutRetries(KELP.endpoint())) {
             put(s3, "kept", "x".repeat(LARGE_BYTES));
-            try (Fault away = KELP.faults().volumeServerAway()) {
-                assertThat(away).isNotNull();
+            try (Fault outage = KELP.faults().volumeServerDown()) {
+                assertThat(outage).isNotNull();
                 assertThatThrownBy(() -> read(s3, "kept")).isInstanceOfSatisfying(S3Exception.class,
-                        refused -> assertThat(refused.statusCode()).isBetween(500, 599));
+                        rejected -> assertThat(rejected.statusCode()).isBetween(500, 599));
             }
 
             assertThat(read(s3, "kept")).hasSize(LARGE_BYTES);
@@ -80,8 +80,8 @@ class KelpServerTest {
     }
 
     @Test
-    void aFullDiskRefusesNewDataAndServesTheOld() {
-        try (S3Client s3 = impatient(KELP.endpoint())) {
+    void fullDiskRejectsWritesButServesReads() {
+        try (S3Client s3 = clientWithoutRetries(KELP.endpoint())) {
             put(s3, "old", "still here");
             try (Fault full = KELP.faults().diskFull()) {
                 assertThat(full).isNotNull();
@@ -95,12 +95,12 @@ class KelpServerTest {
     }
 
     @Test
-    void theLeaderChanges(KelpClient ids) throws IOException {
-        try (S3Client s3 = impatient(KELP.endpoint())) {
+    void survivesLeaderChange(KelpClient ids) throws IOException {
+        try (S3Client s3 = clientWithoutRetries(KELP.endpoint())) {
             put(s3, "before", "old");
             StoredFile stored = ids.put(NewFile.of(new byte[] {1}), Placement.DEFAULT);
-            try (Fault away = KELP.faults().masterAway()) {
-                assertThat(away).isNotNull();
+            try (Fault outage = KELP.faults().masterDown()) {
+                assertThat(outage).isNotNull();
                 assertThat(read(s3, "before")).isEqualTo("old");
             }
             put(s3, "after", "new");
@@ -113,7 +113,7 @@ class KelpServerTest {
     }
 
     @Test
-    void theDataOfAKilledProgramIsDeletedByTheNextOne() throws IOException {
+    void startupDeletesDataOfKilledProcess() throws IOException {
         Path abandoned = Files.createTempDirectory("kelp-embedded-0-");
         Files.writeString(abandoned.resolve("in-use"), "");
         Files.writeString(Files.createDirectory(abandoned.resolve("data")).resolve("1.dat"), "left behind");
@@ -125,8 +125,8 @@ class KelpServerTest {
     }
 
     @Test
-    void anAnswerBreaksOffOnce() {
-        try (S3Client s3 = impatient(KELP.faults().endpoint())) {
+    void truncatesNextResponseOnly() {
+        try (S3Client s3 = clientWithoutRetries(KELP.faults().endpoint())) {
             put(s3, "large", "x".repeat(LARGE_BYTES));
             KELP.faults().breakNextResponseAfter(LARGE_BYTES / 2);
 
@@ -136,8 +136,8 @@ class KelpServerTest {
     }
 
     @Test
-    void theNetworkIsAwayOrSlow() {
-        try (S3Client s3 = impatient(KELP.faults().endpoint())) {
+    void injectsNetworkOutageAndLatency() {
+        try (S3Client s3 = clientWithoutRetries(KELP.faults().endpoint())) {
             put(s3, "near", "here");
             try (Fault cut = KELP.faults().unreachable()) {
                 assertThat(cut).isNotNull();
@@ -145,9 +145,9 @@ class KelpServerTest {
             }
             try (Fault slow = KELP.faults().slow(Duration.ofMillis(300))) {
                 assertThat(slow).isNotNull();
-                long began = System.nanoTime();
+                long startNanos = System.nanoTime();
                 assertThat(read(s3, "near")).isEqualTo("here");
-                assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
+                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
             }
         }
     }
@@ -161,7 +161,7 @@ class KelpServerTest {
     }
 
     /** Creates a client without retries, so that it sees every fault. */
-    private static S3Client impatient(URI endpoint) {
+    private static S3Client clientWithoutRetries(URI endpoint) {
         return S3Client.builder().endpointOverride(endpoint).region(Region.of(KELP.region())).forcePathStyle(true)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KELP.accessKey(), KELP.secretKey())))
                 .overrideConfiguration(settings -> settings.retryStrategy(RetryMode.STANDARD)

@@ -90,7 +90,7 @@ final class ChangeWatcher implements WatchService {
 
     private final class Key implements WatchKey {
         private final KelpPath directory;
-        private final Set<WatchEvent.Kind<?>> wanted;
+        private final Set<WatchEvent.Kind<?>> kinds;
         private final ChangeStream changes;
         @GuardedBy("this")
         private List<WatchEvent<?>> events = new ArrayList<>();
@@ -99,9 +99,9 @@ final class ChangeWatcher implements WatchService {
         @GuardedBy("this")
         private boolean isValid = true;
 
-        Key(KelpPath directory, Set<WatchEvent.Kind<?>> wanted, ChangeStream changes) {
+        Key(KelpPath directory, Set<WatchEvent.Kind<?>> kinds, ChangeStream changes) {
             this.directory = directory;
-            this.wanted = wanted;
+            this.kinds = kinds;
             this.changes = changes;
         }
 
@@ -114,29 +114,29 @@ final class ChangeWatcher implements WatchService {
             } catch (IOException lost) {
                 // Also thrown after cancel.
             } finally {
-                end(true);
+                invalidate(true);
             }
         }
 
         private void add(SubscribeMetadataResponse change) {
             EventNotification event = change.getEventNotification();
-            boolean wasHere = event.hasOldEntry() && change.getDirectory().equals(directory.remote());
-            String now = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
-            boolean isHere = event.hasNewEntry() && now.equals(directory.remote());
+            boolean wasInDirectory = event.hasOldEntry() && change.getDirectory().equals(directory.remote());
+            String newParent = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
+            boolean isInDirectory = event.hasNewEntry() && newParent.equals(directory.remote());
             Entry old = event.getOldEntry();
             Entry changed = event.getNewEntry();
-            if (wasHere && isHere && old.getName().equals(changed.getName())) {
+            if (wasInDirectory && isInDirectory && old.getName().equals(changed.getName())) {
                 add(StandardWatchEventKinds.ENTRY_MODIFY, changed.getName());
             } else {
-                if (wasHere) add(StandardWatchEventKinds.ENTRY_DELETE, old.getName());
-                if (isHere) add(StandardWatchEventKinds.ENTRY_CREATE, changed.getName());
+                if (wasInDirectory) add(StandardWatchEventKinds.ENTRY_DELETE, old.getName());
+                if (isInDirectory) add(StandardWatchEventKinds.ENTRY_CREATE, changed.getName());
             }
         }
 
         private synchronized void add(WatchEvent.Kind<Path> kind, String name) {
-            if (!wanted.contains(kind) || events.size() > MAX_EVENTS) return;
-            boolean isTooMuch = events.size() == MAX_EVENTS;
-            events.add(isTooMuch ? new Event<>(StandardWatchEventKinds.OVERFLOW, null, 1)
+            if (!kinds.contains(kind) || events.size() > MAX_EVENTS) return;
+            boolean isOverflow = events.size() == MAX_EVENTS;
+            events.add(isOverflow ? new Event<>(StandardWatchEventKinds.OVERFLOW, null, 1)
                     : new Event<>(kind, directory.getFileSystem().getPath(name), 1));
             signal();
         }
@@ -169,7 +169,7 @@ final class ChangeWatcher implements WatchService {
 
         @Override
         public void cancel() {
-            end(false);
+            invalidate(false);
         }
 
         /**
@@ -177,9 +177,9 @@ final class ChangeWatcher implements WatchService {
          *
          * @param shouldSignal whether to notify the application that no more events will arrive
          */
-        private void end(boolean isNews) {
+        private void invalidate(boolean shouldSignal) {
             synchronized (this) {
-                if (isValid && isNews) signal();
+                if (isValid && shouldSignal) signal();
                 isValid = false;
             }
             keys.remove(this);

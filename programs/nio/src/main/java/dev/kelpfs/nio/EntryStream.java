@@ -17,7 +17,7 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
 
     private final FilerRequests files;
     private final String directory;
-    private final KelpPath shown;
+    private final KelpPath base;
     private final Filter<? super Path> filter;
     private Iterator<Entry> page = List.<Entry>of().iterator();
     private String last = "";
@@ -30,10 +30,10 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
      *
      * @param base the path against which entry names are resolved
      */
-    EntryStream(FilerRequests files, String directory, KelpPath shown, Filter<? super Path> filter) {
+    EntryStream(FilerRequests files, String directory, KelpPath base, Filter<? super Path> filter) {
         this.files = files;
         this.directory = directory;
-        this.shown = shown;
+        this.base = base;
         this.filter = filter;
     }
 
@@ -51,7 +51,7 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
                 if (!page.hasNext()) page = files.list(directory, last, PAGE).iterator();
                 if (page.hasNext()) {
                     last = page.next().getName();
-                    Path path = shown.resolve(shown.getFileSystem().getPath(last));
+                    Path path = base.resolve(base.getFileSystem().getPath(last));
                     if (filter.accept(path)) next = path;
                 } else {
                     isEnded = true;

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Source: docs/protocol/filer.md, File locks.
  */
 final class FilerLocks implements AutoCloseable {
-    private static final long LAST_OF_FILER = -1;
+    private static final long END_OF_FILE = -1;
     private static final int READ = 1;
     private static final int WRITE = 2;
     private static final int RENEW_SECONDS = 4;
-    private static final int PAUSE_MILLIS = 50;
+    private static final int RETRY_DELAY_MILLIS = 50;
 
     private final FilerClient client;
     private final long session = new SecureRandom().nextLong();
@@ -54,34 +54,34 @@ final class FilerLocks implements AutoCloseable {
      * @return empty if another client holds a conflicting lock
      * @throws OverlappingFileLockException if this JVM already holds or is acquiring an overlapping lock
      */
-    Optional<PosixLockRange> take(String path, long at, long size, boolean isShared, boolean waits)
+    Optional<PosixLockRange> acquire(String path, long position, long size, boolean isShared, boolean waits)
             throws IOException, InterruptedException {
-        long end = size > Long.MAX_VALUE - at ? LAST_OF_FILER : at + size - 1;
-        PosixLockRange wanted = reserve(path, PosixLockRange.newBuilder()
-                .setSid(session).setStart(at).setEnd(end).setType(isShared ? READ : WRITE).setPid((int) ProcessHandle.current().pid()));
+        long end = size > Long.MAX_VALUE - position ? END_OF_FILE : position + size - 1;
+        PosixLockRange requested = reserve(path, PosixLockRange.newBuilder()
+                .setSid(session).setStart(position).setEnd(end).setType(isShared ? READ : WRITE).setPid((int) ProcessHandle.current().pid()));
         boolean isGranted = false;
         try {
             while (true) {
-                PosixLockResponse answer = ask(PosixLockOp.TRY_LOCK, path, wanted);
-                isGranted = answer.getGranted();
-                if (isGranted) return Optional.of(wanted);
+                PosixLockResponse response = send(PosixLockOp.TRY_LOCK, path, requested);
+                isGranted = response.getGranted();
+                if (isGranted) return Optional.of(requested);
                 // Neither granted nor in conflict: the filer has just restarted and is waiting for existing locks to be
                 // reclaimed.
-                if (answer.getHasConflict() && !waits) return Optional.empty();
-                Thread.sleep(PAUSE_MILLIS);
+                if (response.getHasConflict() && !waits) return Optional.empty();
+                Thread.sleep(RETRY_DELAY_MILLIS);
             }
         } finally {
-            if (!isGranted) forget(path, wanted);
+            if (!isGranted) forget(path, requested);
         }
     }
 
     private synchronized PosixLockRange reserve(String path, PosixLockRange.Builder range) {
-        PosixLockRange wanted = range.setOwner(++lastOwner).build();
+        PosixLockRange requested = range.setOwner(++lastOwner).build();
         List<PosixLockRange> others = held.computeIfAbsent(path, unlocked -> new ArrayList<>());
-        boolean isFree = others.stream().allMatch(other -> Long.compareUnsigned(other.getStart(), wanted.getEnd()) > 0
-                || Long.compareUnsigned(wanted.getStart(), other.getEnd()) > 0);
+        boolean isFree = others.stream().allMatch(other -> Long.compareUnsigned(other.getStart(), requested.getEnd()) > 0
+                || Long.compareUnsigned(requested.getStart(), other.getEnd()) > 0);
         if (!isFree) throw new OverlappingFileLockException();
-        others.add(wanted);
+        others.add(requested);
         if (renewal == null) {
             renewal = Executors.newSingleThreadScheduledExecutor(task -> {
                 Thread thread = new Thread(task, "kelp-file-locks");
@@ -90,7 +90,7 @@ final class FilerLocks implements AutoCloseable {
             });
             renewal.scheduleWithFixedDelay(this::renew, RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS);
         }
-        return wanted;
+        return requested;
     }
 
     private synchronized void forget(String path, PosixLockRange lock) {
@@ -101,10 +101,10 @@ final class FilerLocks implements AutoCloseable {
 
     void release(String path, PosixLockRange lock) throws IOException {
         forget(path, lock);
-        ask(PosixLockOp.UNLOCK, path, lock);
+        send(PosixLockOp.UNLOCK, path, lock);
     }
 
-    private PosixLockResponse ask(PosixLockOp operation, String path, PosixLockRange lock) throws IOException {
+    private PosixLockResponse send(PosixLockOp operation, String path, PosixLockRange lock) throws IOException {
         return client.lock(PosixLockRequest.newBuilder().setOp(operation).setKey(path).setLock(lock).build());
     }
 
@@ -116,7 +116,7 @@ final class FilerLocks implements AutoCloseable {
         all.forEach((path, locks) -> {
             try {
                 client.lock(PosixLockRequest.newBuilder().setOp(PosixLockOp.KEEP_ALIVE).setKey(path).addAllLocks(locks).build());
-            } catch (IOException silent) {
+            } catch (IOException unreachable) {
                 // The next renewal happens before the lock expires on the filer.
             }
         });

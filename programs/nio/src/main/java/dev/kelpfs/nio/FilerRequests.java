@@ -2,7 +2,7 @@ package dev.kelpfs.nio;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
@@ -69,8 +69,8 @@ final class FilerRequests {
     }
 
     /** Returns one page of a directory listing, in name order. */
-    List<Entry> list(String directory, String after, int most) throws IOException {
-        return client.list(directory, after, "", most);
+    List<Entry> list(String directory, String after, int limit) throws IOException {
+        return client.list(directory, after, "", limit);
     }
 
     StatisticsResponse space() throws IOException {
@@ -98,7 +98,7 @@ final class FilerRequests {
     private Entry create(String path, Entry.Builder entry, boolean exclusive) throws IOException {
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
                 .setDirectory(directory(path)).setEntry(entry.setName(name(path))).setOExcl(exclusive);
-        return accepted(path, client.conditionally().create(
+        return checkAccepted(path, client.conditionally().create(
                 ConditionalCreate.newBuilder().setNeedsDirectory(true).setCreate(request).build())).getEntry();
     }
 
@@ -114,14 +114,14 @@ final class FilerRequests {
         FuseAttributes kept = source.getAttributes();
         long now = clock.instant().getEpochSecond();
         try (InputStream content = client.data().open(readable(from, source))) {
-            target.client.data().write(to, content, WriteTerms.of(kept.getMime(), -1), written -> Entry.newBuilder()
+            target.client.data().write(to, content, WriteSpec.of(kept.getMime(), -1), written -> Entry.newBuilder()
                     .setName(name(to)).setContent(written.inline()).addAllChunks(written.chunks())
                     .setAttributes(FuseAttributes.newBuilder().setFileMode(kept.getFileMode()).setMime(kept.getMime())
                             .setMtime(now).setCrtime(now).setFileSize(written.bytes()).setMd5(written.md5())).build(),
                     entry -> target.client.createComplete(CreateEntryRequest.newBuilder()
                             .setDirectory(directory(to)).setEntry(entry).setOExcl(!replaces).build()));
         } catch (FilerException failed) {
-            throw translated(to, failed);
+            throw translate(to, failed);
         }
     }
 
@@ -130,7 +130,7 @@ final class FilerRequests {
         EntryOutcome outcome = client.conditionally().rename(
                 ConditionalRename.newBuilder().setFrom(from).setTo(to).setReplaces(replaces).build());
         boolean isSource = outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND && find(from).isEmpty();
-        accepted(isSource ? from : to, outcome);
+        checkAccepted(isSource ? from : to, outcome);
     }
 
     /**
@@ -143,13 +143,13 @@ final class FilerRequests {
             return client.delete(DeleteEntryRequest.newBuilder()
                     .setDirectory(directory(path)).setName(name(path)).setIsDeleteData(true).build());
         } catch (FilerException failed) {
-            throw translated(path, failed);
+            throw translate(path, failed);
         }
     }
 
     /** Applies a modification and returns the updated entry. */
     Entry modify(EntryModification change) throws IOException {
-        return accepted(change.getPath(), client.conditionally().modify(change)).getEntry();
+        return checkAccepted(change.getPath(), client.conditionally().modify(change)).getEntry();
     }
 
     /**
@@ -165,12 +165,12 @@ final class FilerRequests {
         FileChunk chunk = client.data().write(change.getPath(), content, offset, Placement.DEFAULT, synced);
         boolean isKnown = false;
         try {
-            Entry changed = accepted(change.getPath(), client.conditionally().modifyCertainly(change.addChunks(chunk).build())).getEntry();
+            Entry changed = checkAccepted(change.getPath(), client.conditionally().modifyUnambiguously(change.addChunks(chunk).build())).getEntry();
             isKnown = true;
             return changed;
-        } catch (FilerException unclear) {
-            isKnown = !unclear.changedNothing();
-            throw unclear;
+        } catch (FilerException failure) {
+            isKnown = !failure.changedNothing();
+            throw failure;
         } finally {
             if (!isKnown) client.data().discard(List.of(chunk));
         }
@@ -197,7 +197,7 @@ final class FilerRequests {
         }
     }
 
-    private static EntryOutcome accepted(String path, EntryOutcome outcome) throws IOException {
+    private static EntryOutcome checkAccepted(String path, EntryOutcome outcome) throws IOException {
         return switch (outcome.getRefusal()) {
             case ENTRY_ACCEPTED -> outcome;
             case ENTRY_NOT_FOUND -> throw new NoSuchFileException(path, null, outcome.getReason());
@@ -208,7 +208,7 @@ final class FilerRequests {
         };
     }
 
-    private static IOException translated(String path, FilerException failed) {
+    private static IOException translate(String path, FilerException failed) {
         @Nullable FileSystemException known = switch (failed.reason()) {
             case NOT_FOUND -> new NoSuchFileException(path);
             case NOT_EMPTY -> new DirectoryNotEmptyException(path);

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class KelpFileChannel extends FileChannel {
     private static final int WRITE_BYTES = 4 << 20;
-    private static final int FIRST_READ_BYTES = 64 << 10;
-    private static final int MOST_READ_BYTES = 4 << 20;
+    private static final int INITIAL_READ_BYTES = 64 << 10;
+    private static final int MAX_READ_BYTES = 4 << 20;
     private static final int TRANSFER_BYTES = 1 << 20;
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     /** Access granted by the open options. */
     record Access(boolean reads, boolean writes, boolean appends, boolean isSynced, boolean deletesOnClose) {}
@@ -53,16 +53,16 @@ final class KelpFileChannel extends FileChannel {
     private long position;
     /** Write buffer. Its first {@link #bufferedBytes} bytes are unflushed and belong at {@link #writeOffset}. */
     @GuardedBy("this")
-    private byte[] written = NOTHING;
+    private byte[] writeBuffer = EMPTY;
     @GuardedBy("this")
-    private int writtenBytes;
+    private int bufferedBytes;
     @GuardedBy("this")
-    private long writtenAt;
+    private long writeOffset;
     /** Read-ahead buffer, starting at {@link #readOffset}. */
     @GuardedBy("this")
-    private byte[] read = NOTHING;
+    private byte[] read = EMPTY;
     @GuardedBy("this")
-    private long readAt;
+    private long readOffset;
 
     KelpFileChannel(FilerRequests files, String path, Entry entry, Access access, InstantSource clock) {
         this.files = files;
@@ -81,14 +81,14 @@ final class KelpFileChannel extends FileChannel {
 
     @Override
     public synchronized long read(ByteBuffer[] targets, int offset, int length) throws IOException {
-        long all = 0;
+        long total = 0;
         for (ByteBuffer target : Arrays.asList(targets).subList(offset, offset + length)) {
             int count = target.hasRemaining() ? read(target) : 0;
-            if (count < 0) return all == 0 ? -1 : all;
-            all += count;
-            if (target.hasRemaining()) return all;
+            if (count < 0) return total == 0 ? -1 : total;
+            total += count;
+            if (target.hasRemaining()) return total;
         }
-        return all;
+        return total;
     }
 
     @Override
@@ -102,8 +102,8 @@ final class KelpFileChannel extends FileChannel {
         long size = EntryContent.size(entry);
         if (at >= size) return -1;
         if (!target.hasRemaining()) return 0;
-        if (at < readAt || at >= readAt + read.length) fetch(at, size, target.remaining());
-        int from = (int) (at - readAt);
+        if (at < readOffset || at >= readOffset + read.length) fetch(at, size, target.remaining());
+        int from = (int) (at - readOffset);
         int count = Math.min(target.remaining(), read.length - from);
         target.put(read, from, count);
         return count;
@@ -111,12 +111,12 @@ final class KelpFileChannel extends FileChannel {
 
     @GuardedBy("this")
     private void fetch(long at, long size, int wanted) throws IOException {
-        boolean goesOn = read.length > 0 && at == readAt + read.length;
-        int more = goesOn ? Math.min(MOST_READ_BYTES, read.length * 2) : FIRST_READ_BYTES;
-        int length = (int) Math.min(size - at, Math.max(more, Math.min(wanted, MOST_READ_BYTES)));
+        boolean isSequential = read.length > 0 && at == readOffset + read.length;
+        int readAhead = isSequential ? Math.min(MAX_READ_BYTES, read.length * 2) : INITIAL_READ_BYTES;
+        int length = (int) Math.min(size - at, Math.max(readAhead, Math.min(wanted, MAX_READ_BYTES)));
         entry = files.readable(path, entry);
         read = files.read(entry, at, length);
-        readAt = at;
+        readOffset = at;
     }
 
     /** Picks up changes by other clients, unless the path now refers to a different file. */
@@ -129,7 +129,7 @@ final class KelpFileChannel extends FileChannel {
     @GuardedBy("this")
     private void take(Entry now) {
         entry = now;
-        read = NOTHING;
+        read = EMPTY;
     }
 
     @Override
@@ -142,9 +142,9 @@ final class KelpFileChannel extends FileChannel {
 
     @Override
     public synchronized long write(ByteBuffer[] sources, int offset, int length) throws IOException {
-        long all = 0;
-        for (ByteBuffer source : Arrays.asList(sources).subList(offset, offset + length)) all += write(source);
-        return all;
+        long total = 0;
+        for (ByteBuffer source : Arrays.asList(sources).subList(offset, offset + length)) total += write(source);
+        return total;
     }
 
     @Override
@@ -154,14 +154,14 @@ final class KelpFileChannel extends FileChannel {
         int count = source.remaining();
         long next = at;
         while (source.hasRemaining()) {
-            if (writtenBytes > 0 && (next != writtenAt + writtenBytes || writtenBytes == WRITE_BYTES)) flush(false);
-            if (writtenBytes == 0) writtenAt = next;
-            int part = Math.min(source.remaining(), WRITE_BYTES - writtenBytes);
-            if (written.length < writtenBytes + part) {
-                written = Arrays.copyOf(written, Math.min(WRITE_BYTES, Math.max(writtenBytes + part, written.length * 2)));
+            if (bufferedBytes > 0 && (next != writeOffset + bufferedBytes || bufferedBytes == WRITE_BYTES)) flush(false);
+            if (bufferedBytes == 0) writeOffset = next;
+            int part = Math.min(source.remaining(), WRITE_BYTES - bufferedBytes);
+            if (writeBuffer.length < bufferedBytes + part) {
+                writeBuffer = Arrays.copyOf(writeBuffer, Math.min(WRITE_BYTES, Math.max(bufferedBytes + part, writeBuffer.length * 2)));
             }
-            source.get(written, writtenBytes, part);
-            writtenBytes += part;
+            source.get(writeBuffer, bufferedBytes, part);
+            bufferedBytes += part;
             next += part;
         }
         if (access.isSynced) flush(true);
@@ -170,15 +170,15 @@ final class KelpFileChannel extends FileChannel {
 
     @GuardedBy("this")
     private void flush(boolean synced) throws IOException {
-        if (writtenBytes == 0) return;
+        if (bufferedBytes == 0) return;
         EntryModification.Builder change = modification().setModifiedNs(now()).setDurable(synced);
         // Other clients may have appended in the meantime; this data then goes after theirs.
-        if (access.appends) change.setAppendedAt(writtenAt);
-        byte[] content = Arrays.copyOf(written, writtenBytes);
+        if (access.appends) change.setAppendedAt(writeOffset);
+        byte[] content = Arrays.copyOf(writeBuffer, bufferedBytes);
         // A failed flush is not retried: the caller that closes the file sees the error, and stale data is never
         // mistaken for new.
-        writtenBytes = 0;
-        take(files.write(change, content, writtenAt, synced));
+        bufferedBytes = 0;
+        take(files.write(change, content, writeOffset, synced));
     }
 
     @GuardedBy("this")
@@ -208,8 +208,8 @@ final class KelpFileChannel extends FileChannel {
     @Override
     public synchronized long size() throws IOException {
         requireOpen();
-        if (writtenBytes == 0) refresh();
-        return Math.max(EntryContent.size(entry), writtenBytes == 0 ? 0 : writtenAt + writtenBytes);
+        if (bufferedBytes == 0) refresh();
+        return Math.max(EntryContent.size(entry), bufferedBytes == 0 ? 0 : writeOffset + bufferedBytes);
     }
 
     @Override
@@ -282,7 +282,7 @@ final class KelpFileChannel extends FileChannel {
         if (!shared && !access.writes) throw new NonWritableChannelException();
         if (at < 0 || size <= 0) throw new IllegalArgumentException("invalid lock range: " + size + " bytes at position " + at);
         try {
-            Optional<PosixLockRange> range = files.locks().take(path, at, size, shared, waits);
+            Optional<PosixLockRange> range = files.locks().acquire(path, at, size, shared, waits);
             if (range.isEmpty()) return null;
             KelpFileLock lock = new KelpFileLock(this, at, size, shared, range.get());
             locks.add(lock);
@@ -320,6 +320,6 @@ final class KelpFileChannel extends FileChannel {
                 flush(false);
             }
         }
-        for (KelpFileLock lock : locks) lock.end();
+        for (KelpFileLock lock : locks) lock.releaseIfHeld();
     }
 }

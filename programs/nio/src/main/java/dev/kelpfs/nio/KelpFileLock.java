@@ -27,11 +27,11 @@ final class KelpFileLock extends FileLock {
     @Override
     public synchronized void release() throws IOException {
         if (!file.isOpen()) throw new ClosedChannelException();
-        end();
+        releaseIfHeld();
     }
 
     /** Releases the lock if it is still held. */
-    synchronized void end() throws IOException {
+    synchronized void releaseIfHeld() throws IOException {
         if (isReleased) return;
         isReleased = true;
         file.released(this, range);

@@ -85,7 +85,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     public synchronized FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
         if (!environment.isEmpty()) throw new IllegalArgumentException("no environment options are supported, got " + environment.keySet());
         if (open.containsKey(filer(uri))) throw new FileSystemAlreadyExistsException(uri.toString());
-        return connected(uri);
+        return connect(uri);
     }
 
     @Override
@@ -97,10 +97,10 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
 
     @Override
     public Path getPath(URI uri) {
-        return connected(uri).getPath(uri.getPath().isEmpty() ? "/" : uri.getPath());
+        return connect(uri).getPath(uri.getPath().isEmpty() ? "/" : uri.getPath());
     }
 
-    private synchronized KelpFileSystem connected(URI uri) {
+    private synchronized KelpFileSystem connect(URI uri) {
         return open.computeIfAbsent(filer(uri), filer -> {
             FilerClientOptions options = FilerClientOptions.of(ServerAddress.parseList(filer));
             return new KelpFileSystem(this, filer, FilerClient.connect(options), options.clock());
@@ -131,10 +131,10 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
             throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
         }
         boolean isSynced = options.contains(StandardOpenOption.SYNC) || options.contains(StandardOpenOption.DSYNC);
-        KelpPath own = KelpPath.of(path);
+        KelpPath kelpPath = KelpPath.of(path);
         boolean isNew = writes && options.contains(StandardOpenOption.CREATE_NEW);
-        KelpPath target = isNew ? own : target(own);
-        FilerRequests files = own.getFileSystem().files();
+        KelpPath target = isNew ? kelpPath : target(kelpPath);
+        FilerRequests files = kelpPath.getFileSystem().files();
         Entry entry = isNew
                 ? files.create(target.remote(), mode(FILE_MODE, attributes), "")
                 : existing(files, target.remote(), writes && options.contains(StandardOpenOption.CREATE), attributes);
@@ -144,7 +144,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         }
         return new KelpFileChannel(files, target.remote(), entry, new KelpFileChannel.Access(
                 reads, writes, appends, isSynced, options.contains(StandardOpenOption.DELETE_ON_CLOSE)),
-                own.getFileSystem().clock());
+                kelpPath.getFileSystem().clock());
     }
 
     private static Entry existing(FilerRequests files, String path, boolean creates, FileAttribute<?>... attributes) throws IOException {
@@ -152,14 +152,14 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         if (found.isPresent() || !creates) return found.orElseThrow(() -> new NoSuchFileException(path));
         try {
             return files.create(path, mode(FILE_MODE, attributes), "");
-        } catch (FileAlreadyExistsException byOthers) {
+        } catch (FileAlreadyExistsException raced) {
             return files.existing(path);
         }
     }
 
     @SuppressWarnings("unchecked")
-    private static int mode(int usual, FileAttribute<?>... attributes) {
-        int mode = usual;
+    private static int mode(int defaultMode, FileAttribute<?>... attributes) {
+        int mode = defaultMode;
         for (FileAttribute<?> attribute : attributes) {
             if (!attribute.name().equals("posix:permissions")) {
                 throw new UnsupportedByFilersException("expected posix:permissions, got " + attribute.name());
@@ -179,23 +179,23 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
-        KelpPath own = KelpPath.of(path);
-        if (own.remote().equals("/")) throw new FileAlreadyExistsException("/");
-        own.getFileSystem().files().create(own.remote(), EntryMode.DIRECTORY | mode(DIRECTORY_MODE, attributes), "");
+        KelpPath kelpPath = KelpPath.of(path);
+        if (kelpPath.remote().equals("/")) throw new FileAlreadyExistsException("/");
+        kelpPath.getFileSystem().files().create(kelpPath.remote(), EntryMode.DIRECTORY | mode(DIRECTORY_MODE, attributes), "");
     }
 
     @Override
     public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) throws IOException {
-        KelpPath own = KelpPath.of(link);
-        own.getFileSystem().files().create(own.remote(), EntryMode.SYMLINK | mode(0777, attributes), KelpPath.of(target).toString());
+        KelpPath kelpPath = KelpPath.of(link);
+        kelpPath.getFileSystem().files().create(kelpPath.remote(), EntryMode.SYMLINK | mode(0777, attributes), KelpPath.of(target).toString());
     }
 
     @Override
     public Path readSymbolicLink(Path link) throws IOException {
-        KelpPath own = KelpPath.of(link);
-        String target = own.getFileSystem().files().existing(own.remote()).getAttributes().getSymlinkTarget();
+        KelpPath kelpPath = KelpPath.of(link);
+        String target = kelpPath.getFileSystem().files().existing(kelpPath.remote()).getAttributes().getSymlinkTarget();
         if (target.isEmpty()) throw new NotLinkException(link.toString());
-        return own.getFileSystem().getPath(target);
+        return kelpPath.getFileSystem().getPath(target);
     }
 
     @Override
@@ -205,8 +205,8 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
 
     @Override
     public boolean deleteIfExists(Path path) throws IOException {
-        KelpPath own = KelpPath.of(path);
-        return own.getFileSystem().files().delete(own.remote());
+        KelpPath kelpPath = KelpPath.of(path);
+        return kelpPath.getFileSystem().files().delete(kelpPath.remote());
     }
 
     @Override
@@ -218,12 +218,12 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         Entry entry = files.existing(from.remote());
         if (from.getFileSystem() == to.getFileSystem() && from.remote().equals(to.remote())) return;
         boolean replaces = List.of(options).contains(StandardCopyOption.REPLACE_EXISTING);
-        Optional<Entry> there = to.getFileSystem().files().find(to.remote());
-        if (there.isPresent() && !replaces) throw new FileAlreadyExistsException(target.toString());
+        Optional<Entry> existingTarget = to.getFileSystem().files().find(to.remote());
+        if (existingTarget.isPresent() && !replaces) throw new FileAlreadyExistsException(target.toString());
         KelpFileAttributes attributes = new KelpFileAttributes(entry);
         boolean isFile = attributes.isRegularFile();
         // A file replaces a file atomically; in all other cases the target must be deleted first.
-        if (there.isPresent() && !(isFile && new KelpFileAttributes(there.get()).isRegularFile())) deleteIfExists(to);
+        if (existingTarget.isPresent() && !(isFile && new KelpFileAttributes(existingTarget.get()).isRegularFile())) deleteIfExists(to);
         if (isFile) {
             files.copy(from.remote(), entry, to.getFileSystem().files(), to.remote(), replaces);
         } else {
@@ -243,10 +243,10 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     public void move(Path source, Path target, CopyOption... options) throws IOException {
         KelpPath from = KelpPath.of(source);
         KelpPath to = KelpPath.of(target);
-        List<CopyOption> wanted = List.of(options);
-        boolean replaces = wanted.contains(StandardCopyOption.REPLACE_EXISTING) || wanted.contains(StandardCopyOption.ATOMIC_MOVE);
+        List<CopyOption> requested = List.of(options);
+        boolean replaces = requested.contains(StandardCopyOption.REPLACE_EXISTING) || requested.contains(StandardCopyOption.ATOMIC_MOVE);
         if (from.getFileSystem() != to.getFileSystem()) {
-            if (wanted.contains(StandardCopyOption.ATOMIC_MOVE)) {
+            if (requested.contains(StandardCopyOption.ATOMIC_MOVE)) {
                 throw new AtomicMoveNotSupportedException(source.toString(), target.toString(), "source and target are on different filers");
             }
             if (!from.getFileSystem().files().list(from.remote(), "", 1).isEmpty()) throw new DirectoryNotEmptyException(source.toString());
@@ -305,8 +305,8 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     }
 
     @Override
-    public Map<String, Object> readAttributes(Path path, String wanted, LinkOption... options) throws IOException {
-        return NamedAttributes.read(attributes(KelpPath.of(path), options), wanted);
+    public Map<String, Object> readAttributes(Path path, String requested, LinkOption... options) throws IOException {
+        return NamedAttributes.read(attributes(KelpPath.of(path), options), requested);
     }
 
     @Override

@@ -48,7 +48,7 @@ final class KelpPath implements Path {
      * @throws ProviderMismatchException if it belongs to another provider
      */
     static KelpPath of(Path path) {
-        if (path instanceof KelpPath own) return own;
+        if (path instanceof KelpPath asKelpPath) return asKelpPath;
         throw new ProviderMismatchException(path + " is not a filer path");
     }
 
@@ -111,8 +111,8 @@ final class KelpPath implements Path {
 
     @Override
     public boolean startsWith(Path other) {
-        return isComparable(other) && own(other).names.size() <= names.size()
-                && names.subList(0, own(other).names.size()).equals(own(other).names) && (isAbsolute || isEmpty() == own(other).isEmpty());
+        return isComparable(other) && asKelpPath(other).names.size() <= names.size()
+                && names.subList(0, asKelpPath(other).names.size()).equals(asKelpPath(other).names) && (isAbsolute || isEmpty() == asKelpPath(other).isEmpty());
     }
 
     @Override
@@ -127,7 +127,7 @@ final class KelpPath implements Path {
         return other instanceof KelpPath path && path.fileSystem == fileSystem && path.isAbsolute == isAbsolute;
     }
 
-    private static KelpPath own(Path path) {
+    private static KelpPath asKelpPath(Path path) {
         return (KelpPath) path;
     }
 
@@ -136,10 +136,10 @@ final class KelpPath implements Path {
         Deque<String> kept = new ArrayDeque<>();
         for (String name : names) {
             if (name.equals(".")) continue;
-            boolean goesUp = name.equals("..");
-            if (goesUp && !kept.isEmpty() && !kept.getLast().equals("..")) {
+            boolean isParent = name.equals("..");
+            if (isParent && !kept.isEmpty() && !kept.getLast().equals("..")) {
                 kept.removeLast();
-            } else if (!goesUp || !isAbsolute) {
+            } else if (!isParent || !isAbsolute) {
                 kept.addLast(name);
             }
         }
@@ -198,7 +198,7 @@ final class KelpPath implements Path {
 
     @Override
     public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) throws IOException {
-        if (watcher instanceof ChangeWatcher own) return own.register(this, events);
+        if (watcher instanceof ChangeWatcher asKelpPath) return asKelpPath.register(this, events);
         throw new ProviderMismatchException("the watch service belongs to another file system; use one from this path's file system");
     }
 

@@ -32,14 +32,14 @@ final class NamedAttributes {
      *
      * @throws IllegalArgumentException if an attribute is unknown
      */
-    static Map<String, Object> read(KelpFileAttributes attributes, String wanted) {
+    static Map<String, Object> read(KelpFileAttributes attributes, String requested) {
         Map<String, Function<KelpFileAttributes, Object>> known = new LinkedHashMap<>();
-        String view = view(wanted);
+        String view = view(requested);
         if (!view.equals("owner")) known.putAll(BASIC);
         if (!view.equals("owner")) known.put("fileKey", KelpFileAttributes::fileKey);
         if (view.equals("posix")) known.putAll(POSIX);
         if (view.equals("owner")) known.put("owner", KelpFileAttributes::owner);
-        List<String> names = List.of(wanted.substring(wanted.indexOf(':') + 1).split(","));
+        List<String> names = List.of(requested.substring(requested.indexOf(':') + 1).split(","));
         Map<String, Object> values = new LinkedHashMap<>();
         for (String name : names.contains("*") ? known.keySet() : names) {
             Function<KelpFileAttributes, Object> attribute = known.get(name);

@@ -55,7 +55,7 @@ abstract class FilesContract {
     abstract Path directory() throws IOException;
 
     @Test
-    void textIsWrittenReadAndAppended() throws IOException {
+    void writesReadsAndAppendsText() throws IOException {
         Path file = directory().resolve("ä note.txt");
 
         Files.writeString(file, "one\n");
@@ -86,7 +86,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void aTreeIsWalkedAndDeleted() throws IOException {
+    void walksAndDeletesTree() throws IOException {
         Path root = Files.createDirectories(directory().resolve("tree/x/y")).getParent().getParent();
         Files.writeString(root.resolve("x/y/deep"), "1");
         Files.writeString(root.resolve("top"), "2");
@@ -113,7 +113,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void aMoveReplacesInOneStepOnlyWhenItMay() throws IOException {
+    void moveReplacesTargetOnlyWhenAllowed() throws IOException {
         Path directory = directory();
         Path draft = Files.writeString(directory.resolve("draft"), "new");
         Path published = Files.writeString(directory.resolve("final"), "old");
@@ -132,7 +132,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void aChannelReadsAndWritesAnywhere() throws IOException {
+    void channelSupportsRandomAccess() throws IOException {
         Path file = directory().resolve("channel");
         try (FileChannel channel = FileChannel.open(file, CREATE_NEW, READ, WRITE)) {
             channel.write(ByteBuffer.wrap("0123456789".getBytes()));
@@ -159,7 +159,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void missingAndTakenNamesHaveTheirExceptions() throws IOException {
+    void throwsStandardExceptionsForMissingAndExistingPaths() throws IOException {
         Path directory = directory();
         Path file = Files.writeString(directory.resolve("file"), "x");
 
@@ -178,7 +178,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void attributesAreKept() throws IOException {
+    void preservesAttributes() throws IOException {
         Path directory = directory();
         Path file = Files.writeString(directory.resolve("file"), "1234");
         FileTime then = FileTime.from(Instant.parse("2001-02-03T04:05:06.789Z"));
@@ -199,7 +199,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void linksAreFollowedUnlessToldNotTo() throws IOException {
+    void followsLinksByDefault() throws IOException {
         Path directory = directory();
         Path file = Files.writeString(directory.resolve("file"), "x");
 
@@ -216,7 +216,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void namesAreListedByPattern() throws IOException {
+    void listsEntriesByGlob() throws IOException {
         Path directory = directory();
         for (String name : List.of("a.txt", "b.jpg", "c.txt")) Files.writeString(directory.resolve(name), "");
         List<String> found = new ArrayList<>();
@@ -229,7 +229,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void changesAreWatched() throws IOException, InterruptedException {
+    void watchesChanges() throws IOException, InterruptedException {
         Path directory = directory();
         try (WatchService watcher = directory.getFileSystem().newWatchService()) {
             directory.register(watcher, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_DELETE);
@@ -248,7 +248,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void aLockIsTakenOnceAndEndsWithItsChannel() throws IOException {
+    void lockIsExclusiveAndReleasedOnClose() throws IOException {
         Path file = directory().resolve("write.lock");
         try (FileChannel first = FileChannel.open(file, CREATE, WRITE); FileChannel second = FileChannel.open(file, WRITE)) {
             try (FileLock lock = first.tryLock()) {
@@ -264,7 +264,7 @@ abstract class FilesContract {
     }
 
     @Test
-    void pathsAreCutAndJoined() throws IOException {
+    void supportsPathOperations() throws IOException {
         Path root = directory();
         Path path = root.resolve("a/b/../c");
 

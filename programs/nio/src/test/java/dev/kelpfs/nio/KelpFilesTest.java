@@ -48,7 +48,7 @@ class KelpFilesTest extends FilesContract {
 
     /** Lucene exercises most file system features: locks, file and directory syncs, renames and random reads. */
     @Test
-    void luceneKeepsItsIndexHere() throws IOException {
+    void hostsLuceneIndex() throws IOException {
         Path index = directory();
         try (NIOFSDirectory directory = new NIOFSDirectory(index)) {
             try (IndexWriter writer = new IndexWriter(directory, new IndexWriterConfig())) {

@@ -70,20 +70,20 @@ class BannedCallsTest {
                     "throw an exception; only cli may exit the process"));
 
     @Test
-    void timeChanceAndFilesComeThroughTheirDoors() {
-        Set<String> wrong = new TreeSet<>();
-        for (JavaClass type : ProgramClasses.ALL) {
+    void usesAbstractionsForTimeRandomnessAndFiles() {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass type : ProductionClasses.ALL) {
             // Covers both direct calls and method references.
             for (JavaAccess<?> access : type.getAccessesFromSelf()) {
                 if (!(access.getTarget() instanceof CodeUnitAccessTarget target)) continue;
                 for (Ban ban : BANS) {
                     if (!ban.what().test(target)) continue;
                     if (ban.allowedIn().stream().anyMatch(type.getName()::startsWith)) continue;
-                    wrong.add(access.getDescription() + "\n    instead: " + ban.remedy());
+                    violations.add(access.getDescription() + "\n    instead: " + ban.remedy());
                 }
             }
         }
-        assertThat(wrong).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     private static boolean is(CodeUnitAccessTarget call, String owner, @Nullable String name) {

@@ -39,7 +39,7 @@ class DocumentsTest {
 
     /** Matches a type name in ARCHITECTURE.md: a code span that is capitalized but not all uppercase. */
     private static final Pattern TYPE = Pattern.compile("`([A-Z][a-z]\\w*)`");
-    private static final Set<String> OF_THE_JDK = Set.of("InstantSource", "RandomGenerator");
+    private static final Set<String> JDK_TYPES = Set.of("InstantSource", "RandomGenerator");
 
     private static final Path ROOT = SourceTree.ROOT;
     /** Headings of each document, keyed by path relative to the root. */
@@ -87,21 +87,21 @@ class DocumentsTest {
     }
 
     @Test
-    void thereIsSomethingToLookAt() {
+    void findsDocumentsAndSources() {
         assertThat(HEADINGS).hasSizeGreaterThan(10);
         assertThat(COMMENTS).hasSizeGreaterThan(100);
     }
 
     @Test
-    void pagesAndHeadingsThatCommentsNameExist() {
-        List<String> wrong = new ArrayList<>();
+    void citedPagesAndHeadingsExist() {
+        List<String> violations = new ArrayList<>();
         COMMENTS.forEach((file, comments) -> comments.forEach(comment -> {
             Matcher page = PAGE.matcher(comment);
             while (page.find()) {
-                problem(page.group(), comment.substring(page.end())).ifPresent(problem -> wrong.add(file + ": " + problem));
+                problem(page.group(), comment.substring(page.end())).ifPresent(problem -> violations.add(file + ": " + problem));
             }
         }));
-        assertThat(wrong).as("cite the page and its headings exactly, separated by commas, with different punctuation after the" + " last one")
+        assertThat(violations).as("cite the page and its headings exactly, separated by commas, with different punctuation after the" + " last one")
                 .isEmpty();
     }
 
@@ -110,10 +110,10 @@ class DocumentsTest {
      *
      * @param suffix the text after the page name: headings, each preceded by a comma
      */
-    private static Optional<String> problem(String page, String behind) {
+    private static Optional<String> problem(String page, String suffix) {
         List<String> headings = HEADINGS.get(page);
         if (headings == null) return Optional.of(page + " does not exist");
-        String rest = behind;
+        String rest = suffix;
         while (rest.startsWith(", ")) {
             String named = rest.substring(2);
             Optional<String> heading =
@@ -131,17 +131,17 @@ class DocumentsTest {
     }
 
     @Test
-    void sourcesCanBeLookedUp() {
-        List<String> wrong = new ArrayList<>();
+    void sourcesAreVerifiable() {
+        List<String> violations = new ArrayList<>();
         COMMENTS.forEach((file, comments) -> comments.forEach(comment ->
-                SOURCE.matcher(comment).results().forEach(source -> wrong.add(file + ": " + source.group()))));
-        assertThat(wrong).as("cite a page in docs/ with a heading, an RFC, a URL, or a paper with its year").isEmpty();
+                SOURCE.matcher(comment).results().forEach(source -> violations.add(file + ": " + source.group()))));
+        assertThat(violations).as("cite a page in docs/ with a heading, an RFC, a URL, or a paper with its year").isEmpty();
     }
 
     @Test
-    void whatArchitectureNamesExists() throws IOException {
+    void architectureMatchesCode() throws IOException {
         String text = text(ROOT.resolve("ARCHITECTURE.md"));
-        List<String> types = TYPE.matcher(text).results().map(name -> name.group(1)).filter(name -> !OF_THE_JDK.contains(name)).toList();
+        List<String> types = TYPE.matcher(text).results().map(name -> name.group(1)).filter(name -> !JDK_TYPES.contains(name)).toList();
         assertThat(types).hasSizeGreaterThan(10);
         assertThat(types.stream().filter(name -> COMMENTS.keySet().stream().noneMatch(file -> file.endsWith("/" + name + ".java"))))
                 .as("types in ARCHITECTURE.md that do not exist; rename them there too").isEmpty();
@@ -150,7 +150,7 @@ class DocumentsTest {
     }
 
     @Test
-    void linksLeadSomewhere() throws IOException {
+    void linksResolve() throws IOException {
         Map<String, List<String>> anchors = new HashMap<>();
         HEADINGS.forEach((document, headings) -> anchors.put(document, headings.stream().map(DocumentsTest::anchor).toList()));
         List<String> dead = new ArrayList<>();
@@ -159,9 +159,9 @@ class DocumentsTest {
             Matcher link = LINK.matcher(text(file));
             while (link.find()) {
                 Path target = link.group(1).isEmpty() ? file : file.resolveSibling(link.group(1)).normalize();
-                boolean leads = link.group(2) == null ? Files.exists(target)
+                boolean resolves = link.group(2) == null ? Files.exists(target)
                         : anchors.getOrDefault(name(target), List.of()).contains(link.group(2));
-                if (!leads) dead.add(document + ": " + link.group());
+                if (!resolves) dead.add(document + ": " + link.group());
             }
         }
         assertThat(dead).as("links to files and headings that do not exist").isEmpty();

@@ -14,23 +14,23 @@ import org.w3c.dom.NodeList;
 
 /** Checks that the launcher can build without tests on a machine that has never built Kelp. */
 class LauncherBuildTest {
-    private static final String JARS_OF_TESTS = "/project/dependencies/dependency[type='test-jar' and groupId='dev.kelpfs']/artifactId";
+    private static final String TEST_JARS_XPATH = "/project/dependencies/dependency[type='test-jar' and groupId='dev.kelpfs']/artifactId";
 
     /**
      * A build without tests produces no test jars. The problem is masked wherever an earlier build has installed them.
      */
     @Test
-    void jarsOfTestsAreNeededByTestsOnly() throws Exception {
-        List<String> wrong = new ArrayList<>();
+    void onlyTestsDependOnTestJars() throws Exception {
+        List<String> violations = new ArrayList<>();
         List<Path> modules = SourceTree.modules();
         for (Path module : modules) {
             Path pom = module.resolve("pom.xml");
             Document project = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(pom.toFile());
-            NodeList found = (NodeList) XPathFactory.newInstance().newXPath().evaluate(JARS_OF_TESTS, project, XPathConstants.NODESET);
-            for (int i = 0; i < found.getLength(); i++) wrong.add(SourceTree.ROOT.relativize(pom) + ": " + found.item(i).getTextContent());
+            NodeList found = (NodeList) XPathFactory.newInstance().newXPath().evaluate(TEST_JARS_XPATH, project, XPathConstants.NODESET);
+            for (int i = 0; i < found.getLength(); i++) violations.add(SourceTree.ROOT.relativize(pom) + ": " + found.item(i).getTextContent());
         }
 
         assertThat(modules).as("modules found; too few means that this test checks nothing").hasSizeGreaterThan(8);
-        assertThat(wrong).as("test jars required by every build; move them to a profile that -Dmaven.test.skip=true disables," + " as files/filer/pom.xml does").isEmpty();
+        assertThat(violations).as("test jars required by every build; move them to a profile that -Dmaven.test.skip=true disables," + " as files/filer/pom.xml does").isEmpty();
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class ModuleDependenciesTest {
     /** Allowed dependencies of each module. */
-    private static final Map<String, Set<String>> MAY_USE = Map.ofEntries(
+    private static final Map<String, Set<String>> ALLOWED_DEPENDENCIES = Map.ofEntries(
             Map.entry("core", Set.of()),
             Map.entry("wire", Set.of()),
             Map.entry("flags", Set.of("core")),
@@ -77,23 +77,23 @@ class ModuleDependenciesTest {
             Map.entry("junit", Set.of("embedded", "client", "core")));
 
     @Test
-    void modulesUseOnlyWhatTheyMay() {
-        Set<String> wrong = new TreeSet<>();
-        for (JavaClass type : ProgramClasses.ALL) {
+    void modulesUseOnlyAllowedDependencies() {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass type : ProductionClasses.ALL) {
             String module = moduleOf(type);
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String other = moduleOf(dependency.getTargetClass());
-                if (other.isEmpty() || other.equals(module) || MAY_USE.getOrDefault(module, Set.of()).contains(other)) continue;
-                wrong.add(module + " -> " + other + " in " + dependency.getDescription());
+                if (other.isEmpty() || other.equals(module) || ALLOWED_DEPENDENCIES.getOrDefault(module, Set.of()).contains(other)) continue;
+                violations.add(module + " -> " + other + " in " + dependency.getDescription());
             }
         }
-        assertThat(wrong).as("forbidden dependencies; move the code to a module that may use both, or invert the dependency" + " with an interface in the lower module").isEmpty();
+        assertThat(violations).as("forbidden dependencies; move the code to a module that may use both, or invert the dependency" + " with an interface in the lower module").isEmpty();
     }
 
     @Test
     void filerUsesMasterAndVolumeServerOnlyForClusterWiring() {
         Set<String> violations = new TreeSet<>();
-        for (JavaClass type : ProgramClasses.ALL) {
+        for (JavaClass type : ProductionClasses.ALL) {
             if (!moduleOf(type).equals("filer") || type.getPackageName().equals("dev.kelpfs.filer.cluster")) continue;
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 if (Set.of("master", "volume").contains(moduleOf(dependency.getTargetClass()))) violations.add(dependency.getDescription());
@@ -105,17 +105,17 @@ class ModuleDependenciesTest {
     @Test
     void everyModuleIsInTheTable() {
         Set<String> modules = new TreeSet<>();
-        ProgramClasses.ALL.forEach(type -> modules.add(moduleOf(type)));
+        ProductionClasses.ALL.forEach(type -> modules.add(moduleOf(type)));
 
-        assertThat(MAY_USE.keySet()).as("declare a new module's allowed dependencies here and in ARCHITECTURE.md").containsAll(modules);
+        assertThat(ALLOWED_DEPENDENCIES.keySet()).as("declare a new module's allowed dependencies here and in ARCHITECTURE.md").containsAll(modules);
         assertThat(modules).as("modules found; too few means that this test checks nothing").hasSizeGreaterThan(8);
     }
 
     @Test
-    void packagesOfAModuleHaveNoCycles() {
+    void packagesHaveNoCycles() {
         List<String> cycles = new ArrayList<>();
-        for (String module : MAY_USE.keySet()) {
-            if (!module.equals("wire")) cycles.addAll(PackageCycles.in(ProgramClasses.ALL, "dev.kelpfs." + module));
+        for (String module : ALLOWED_DEPENDENCIES.keySet()) {
+            if (!module.equals("wire")) cycles.addAll(PackageCycles.in(ProductionClasses.ALL, "dev.kelpfs." + module));
         }
         assertThat(cycles).as("cyclic package dependencies; one of the packages has more than one responsibility").isEmpty();
     }

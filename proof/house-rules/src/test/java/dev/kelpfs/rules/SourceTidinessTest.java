@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SourceTidinessTest {
     private static final int MAX_FILE_LINES = 500;
     private static final int MAX_LINE_CHARS = 140;
-    private static final Pattern EMPTY_NAMES = Pattern.compile(".*(Utils?|Common|Helpers?|Manager|Misc)\\.java");
+    private static final Pattern VAGUE_NAMES = Pattern.compile(".*(Utils?|Common|Helpers?|Manager|Misc)\\.java");
     private static final Pattern UNFINISHED =
             Pattern.compile("\\b(TODO|FIXME|XXX)\\b|new UnsupportedOperationException|not implemented");
 
@@ -36,12 +36,12 @@ class SourceTidinessTest {
     }
 
     @Test
-    void thereIsSomethingToLookAt() {
+    void findsSources() {
         assertThat(sources).hasSizeGreaterThan(100);
     }
 
     @Test
-    void aFileHasOneSubject() throws IOException {
+    void filesAreWithinLineLimit() throws IOException {
         List<String> tooLong = new ArrayList<>();
         for (Path file : main()) {
             int lines = Files.readAllLines(file).size();
@@ -51,7 +51,7 @@ class SourceTidinessTest {
     }
 
     @Test
-    void linesFitTheWindow() throws IOException {
+    void linesAreWithinWidthLimit() throws IOException {
         List<String> wide = new ArrayList<>();
         for (Path file : sources) {
             List<String> lines = Files.readAllLines(file);
@@ -63,14 +63,14 @@ class SourceTidinessTest {
     }
 
     @Test
-    void namesSayWhatIsInside() {
-        assertThat(main().stream().filter(file -> EMPTY_NAMES.matcher(file.getFileName().toString()).matches()))
+    void classNamesAreSpecific() {
+        assertThat(main().stream().filter(file -> VAGUE_NAMES.matcher(file.getFileName().toString()).matches()))
                 .as("name the class after its concept, such as Crc32c or Ttl")
                 .isEmpty();
     }
 
     @Test
-    void nothingIsLeftUnfinished() throws IOException {
+    void hasNoUnfinishedCode() throws IOException {
         List<String> found = new ArrayList<>();
         for (Path file : main()) {
             List<String> lines = Files.readAllLines(file);
@@ -82,7 +82,7 @@ class SourceTidinessTest {
     }
 
     @Test
-    void everyPackageIsIntroduced() {
+    void everyPackageHasPackageInfo() {
         TreeSet<Path> missing = new TreeSet<>();
         for (Path file : main()) {
             if (!Files.exists(file.resolveSibling("package-info.java"))) missing.add(file.getParent());

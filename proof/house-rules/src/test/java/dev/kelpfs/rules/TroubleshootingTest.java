@@ -30,7 +30,7 @@ class TroubleshootingTest {
                     + "|files/(?!chunks|entry|filer-client)[^/]+|gateways/(?!hadoop)[^/]+|tools/cli)"
                     + "/src/main/java/dev/kelpfs/(?!cli/(?!server/|configuration/|mount/)).*\\.java");
     /** Matches rejections of an invalid request or flag, whose message goes to the caller, who has the context. */
-    private static final Pattern TO_THE_SENDER = Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
+    private static final Pattern CALLER_ERRORS = Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
             + "|S3Error\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
 
     private static final Pattern TOKEN = Pattern.compile("/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\""
@@ -49,7 +49,7 @@ class TroubleshootingTest {
 
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     /** Messages from other software that users also look up on this page. */
-    private static final Set<String> OF_OTHERS =
+    private static final Set<String> THIRD_PARTY_MESSAGES =
             Set.of("Network closed for unknown reason", "PKIX path building failed", "UnknownHostException: bucket.localhost");
 
     /**
@@ -110,7 +110,7 @@ class TroubleshootingTest {
         for (Matcher token = TOKEN.matcher(source); token.find(); ) {
             if (token.group(2) != null) {
                 if (!text.isEmpty()) {
-                    boolean isForOperators = isServer && !TO_THE_SENDER.matcher(code).find();
+                    boolean isForOperators = isServer && !CALLER_ERRORS.matcher(code).find();
                     MESSAGES.add(new Message(file, text.toString().replace("{}", "…").replace("\\\"", "\""), isForOperators));
                 }
                 text.setLength(0);
@@ -127,7 +127,7 @@ class TroubleshootingTest {
     }
 
     @Test
-    void thePageHasEveryMessageWithANextStep() {
+    void pageListsEveryActionableMessage() {
         List<Message> steps = MESSAGES.stream().filter(message -> message.isForOperators && message.steps().findAny().isPresent()).toList();
         assertThat(steps).as("messages found in the sources").hasSizeGreaterThan(100);
         assertThat(steps.stream().filter(message -> ROWS.stream().noneMatch(message::has)).map(Message::row))
@@ -136,10 +136,10 @@ class TroubleshootingTest {
     }
 
     @Test
-    void thePageHasNoMessageThatIsGone() throws IOException {
+    void pageHasNoStaleMessages() throws IOException {
         List<Message> all = new ArrayList<>(MESSAGES);
         all.add(new Message("weed", Files.readString(SourceTree.ROOT.resolve("weed")), false));
-        assertThat(ROWS.stream().filter(words -> !OF_OTHERS.contains(words) && all.stream().noneMatch(message -> message.has(words))))
+        assertThat(ROWS.stream().filter(words -> !THIRD_PARTY_MESSAGES.contains(words) && all.stream().noneMatch(message -> message.has(words))))
                 .as("these excerpts no longer occur in the sources;" + " update the row to match the message, or delete it").isEmpty();
     }
 }

@@ -61,9 +61,9 @@ final class ApacheHttpClient implements RealClient {
         return List.of(
                 new Trial("forms: strict, extended and legacy", ApacheHttpClient::forms),
                 new Trial("form of unknown length", ApacheHttpClient::chunkedForm),
-                new Trial("PUT of a file, GET, HEAD, DELETE", ApacheHttpClient::lifeOfAFile),
+                new Trial("PUT of a file, GET, HEAD, DELETE", ApacheHttpClient::fileLifecycle),
                 new Trial("expect-continue, accepted and rejected", ApacheHttpClient::waitsForContinue),
-                new Trial("transparent gzip decompression", ApacheHttpClient::takesGzip),
+                new Trial("transparent gzip decompression", ApacheHttpClient::acceptsGzip),
                 new Trial("ranges", ApacheHttpClient::ranges));
     }
 
@@ -75,35 +75,35 @@ final class ApacheHttpClient implements RealClient {
         Path file = site.file(200_000);
         try (CloseableHttpClient client = HttpClients.createDefault()) {
             for (HttpMultipartMode mode : HttpMultipartMode.values()) {
-                String url = site.place();
+                String url = site.newFileUrl();
                 HttpPost post = new HttpPost(url);
                 post.setEntity(MultipartEntityBuilder.create().setMode(mode).setCharset(StandardCharsets.UTF_8)
                         .addTextBody("title", "A day").addBinaryBody("file", file.toFile()).build());
-                Response answer = execute(client, post);
-                assertThat(answer.status()).as(new String(answer.body(), StandardCharsets.UTF_8)).isEqualTo(201);
-                site.stored(url, file);
+                Response response = execute(client, post);
+                assertThat(response.status()).as(new String(response.body(), StandardCharsets.UTF_8)).isEqualTo(201);
+                site.assertStored(url, file);
                 // The other modes send a non-ASCII file name as question marks or percent-encoded.
                 boolean keepsNames = mode == HttpMultipartMode.LEGACY;
-                if (keepsNames) assertThat(new String(answer.body(), StandardCharsets.UTF_8)).contains(ClientSite.NAME);
+                if (keepsNames) assertThat(new String(response.body(), StandardCharsets.UTF_8)).contains(ClientSite.NAME);
             }
         }
     }
 
     private static void chunkedForm(ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(LARGE));
-        String url = site.place();
+        String url = site.newFileUrl();
         HttpPost post = new HttpPost(url);
         post.setEntity(MultipartEntityBuilder.create()
                 .addBinaryBody("file", new ByteArrayInputStream(content), ContentType.IMAGE_PNG, "a.png").build());
         try (CloseableHttpClient client = HttpClients.createDefault()) {
             assertThat(execute(client, post).status()).isEqualTo(201);
         }
-        assertThat(site.stored(url, content).header("Content-Type")).isEqualTo("image/png");
+        assertThat(site.assertStored(url, content).header("Content-Type")).isEqualTo("image/png");
     }
 
-    private static void lifeOfAFile(ClientSite site) throws Exception {
+    private static void fileLifecycle(ClientSite site) throws Exception {
         Path file = site.file(LARGE);
-        String url = site.place();
+        String url = site.newFileUrl();
         try (CloseableHttpClient client = HttpClients.createDefault()) {
             HttpPut put = new HttpPut(url);
             put.setEntity(new FileEntity(file.toFile(), ContentType.APPLICATION_OCTET_STREAM));
@@ -118,7 +118,7 @@ final class ApacheHttpClient implements RealClient {
     private static void waitsForContinue(ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(LARGE));
         RequestConfig waits = RequestConfig.custom().setExpectContinueEnabled(true).build();
-        String url = site.place();
+        String url = site.newFileUrl();
         try (CloseableHttpClient client = HttpClients.custom().setDefaultRequestConfig(waits).build()) {
             for (boolean good : List.of(true, false, true)) {
                 HttpPut put = new HttpPut(good ? url : url + "zz");
@@ -126,12 +126,12 @@ final class ApacheHttpClient implements RealClient {
                 assertThat(execute(client, put).status()).isIn(good ? List.of(201, 204) : List.of(400));
             }
         }
-        site.stored(url, content);
+        site.assertStored(url, content);
     }
 
-    private static void takesGzip(ClientSite site) throws Exception {
+    private static void acceptsGzip(ClientSite site) throws Exception {
         String text = "the same words again and again ".repeat(1000);
-        String url = site.place();
+        String url = site.newFileUrl();
         site.form(url, "words.txt", text.getBytes(StandardCharsets.US_ASCII), "text/plain");
         assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding")).as("stored compressed").isEqualTo("gzip");
         try (CloseableHttpClient client = HttpClients.createDefault()) {
@@ -141,14 +141,14 @@ final class ApacheHttpClient implements RealClient {
 
     private static void ranges(ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(100_000));
-        String url = site.place();
+        String url = site.newFileUrl();
         site.put(url, content);
         try (CloseableHttpClient client = HttpClients.createDefault()) {
             HttpGet get = new HttpGet(url);
             get.setHeader("Range", "bytes=5000-5999");
-            Response answer = execute(client, get);
-            assertThat(answer.status()).isEqualTo(206);
-            assertThat(answer.body()).isEqualTo(Arrays.copyOfRange(content, 5000, 6000));
+            Response response = execute(client, get);
+            assertThat(response.status()).isEqualTo(206);
+            assertThat(response.body()).isEqualTo(Arrays.copyOfRange(content, 5000, 6000));
         }
     }
 }

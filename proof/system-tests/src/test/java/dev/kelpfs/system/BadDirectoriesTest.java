@@ -31,40 +31,40 @@ class BadDirectoriesTest {
     private static final Pattern FATAL_LINE = Pattern.compile("^F\\d{4} ");
 
     @Test
-    void aFileInsteadOfADirectory(TestDirectory directory) throws Exception {
+    void failsIfDirectoryIsAFile(TestDirectory directory) throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "keep me");
         for (String command : List.of("server", "volume", "master")) {
-            refuses(directory, command, file.resolve("data").toString(), "file");
+            assertStartupFails(directory, command, file.resolve("data").toString(), "file");
         }
-        refuses(directory, "server", file.toString(), "file");
+        assertStartupFails(directory, "server", file.toString(), "file");
         assertThat(file).hasContent("keep me");
     }
 
     @Test
-    void aDirectoryThatEvenRootCannotMake(TestDirectory directory) throws Exception {
-        refuses(directory, "server", "/proc/kelp-cannot-be-here", "/proc/kelp-cannot-be-here");
+    void failsIfDirectoryCannotBeCreated(TestDirectory directory) throws Exception {
+        assertStartupFails(directory, "server", "/proc/kelp-cannot-be-here", "/proc/kelp-cannot-be-here");
     }
 
     @Test
-    void aDirectoryThatEvenRootCannotWrite(TestDirectory directory) throws Exception {
-        refuses(directory, "volume", "/proc/sys", "/proc/sys");
+    void failsIfDirectoryIsNeverWritable(TestDirectory directory) throws Exception {
+        assertStartupFails(directory, "volume", "/proc/sys", "/proc/sys");
     }
 
     @Test
-    void aDirectoryWithoutTheRightToWrite(TestDirectory directory) throws Exception {
+    void failsWithoutWritePermission(TestDirectory directory) throws Exception {
         Path readOnly = Files.createDirectory(directory.resolve("read-only"));
         Files.setPosixFilePermissions(readOnly, PosixFilePermissions.fromString("r-xr-xr-x"));
         assumeThat(Files.isWritable(readOnly)).as("this user (root?) can write anywhere").isFalse();
-        refuses(directory, "server", readOnly.toString(), "read-only");
+        assertStartupFails(directory, "server", readOnly.toString(), "read-only");
     }
 
     @Test
-    void aDirectoryInUseByAnotherServer(TestDirectory directory) throws Exception {
+    void failsIfDirectoryIsInUse(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles(); WeedServer first = new WeedServer(directory, http).start()) {
-            HttpFiles.Place place = http.assign(first.master());
+            HttpFiles.Assignment place = http.assign(first.master());
             byte[] content = new Seed(5).bytes(2000);
             assertThat(http.post(place.url() + "/" + place.id(), "application/octet-stream", content).status()).isEqualTo(201);
-            String log = refuses(directory, "volume", first.data().toString(), first.data().toString());
+            String log = assertStartupFails(directory, "volume", first.data().toString(), first.data().toString());
             assertThat(log).as("pid of the lock holder").contains(Long.toString(first.process().pid()));
             assertThat(http.get(place.url() + "/" + place.id()).body()).isEqualTo(content);
             assertThat(http.assign(first.master()).id()).isNotEqualTo(place.id());
@@ -86,7 +86,7 @@ class BadDirectoriesTest {
     }
 
     @Test
-    void aPortInUse(TestDirectory directory) throws Exception {
+    void failsIfPortIsInUse(TestDirectory directory) throws Exception {
         try (PortPair ports = PortPair.reserve(); ServerSocket taken = new ServerSocket()) {
             taken.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), ports.http()));
             List<String> arguments = List.of(
@@ -95,7 +95,7 @@ class BadDirectoriesTest {
         }
     }
 
-    private static String refuses(TestDirectory directory, String command, String path, String named) throws Exception {
+    private static String assertStartupFails(TestDirectory directory, String command, String path, String named) throws Exception {
         try (PortPair first = PortPair.reserve(); PortPair second = PortPair.reserve()) {
             List<String> arguments = switch (command) {
                 case "master" -> List.of("master", "-ip=127.0.0.1", "-port=" + first.http(), "-mdir=" + path);

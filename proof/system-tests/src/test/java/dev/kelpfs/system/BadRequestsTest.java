@@ -28,7 +28,7 @@ class BadRequestsTest {
     private static WeedServer server;
 
     private final byte[] content = new Seed(3).bytes(3000);
-    private HttpFiles.Place place;
+    private HttpFiles.Assignment place;
 
     @BeforeAll
     static void start(TestDirectory directory) throws InterruptedException {
@@ -45,13 +45,13 @@ class BadRequestsTest {
     }
 
     @BeforeEach
-    void storeAFile() throws Exception {
+    void storeFile() throws Exception {
         place = http.assign(server.master());
         assertThat(http.post(url(place), BINARY, content).status()).isEqualTo(201);
     }
 
     @AfterEach
-    void theFileIsStillThere() throws Exception {
+    void assertFileIsIntact() throws Exception {
         assertThat(http.get(url(place)).body()).isEqualTo(content);
     }
 
@@ -61,7 +61,7 @@ class BadRequestsTest {
         "3,000000000000000000000000001637037d6", "-1,0163703712345678", "0x3,0163703712345678", "3,0163703712345678_x",
         "3,ffffffffffffffff12345678_1", "3/0163703712345678/name/more"
     })
-    void aBadIdIsRefusedInEveryMethod(String id) throws Exception {
+    void rejectsInvalidIdForEveryMethod(String id) throws Exception {
         FullResponse read = http.get(server.volume() + "/" + id);
         assertThat(read.status()).as("GET").isEqualTo(400);
         assertThat(read.text()).contains("invalid file id in path", "such as /3,01637037d6");
@@ -83,7 +83,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void aWrongCookieIsNotFound() throws Exception {
+    void wrongCookieIsNotFound() throws Exception {
         String fid = place.id().toString();
         char last = fid.charAt(fid.length() - 1);
         String forged = place.url() + "/" + fid.substring(0, fid.length() - 1) + (last == '0' ? '1' : '0');
@@ -98,8 +98,8 @@ class BadRequestsTest {
     }
 
     @Test
-    void anIncompleteRawUploadStoresNothing() throws Exception {
-        HttpFiles.Place next = http.assign(server.master());
+    void incompleteRawUploadStoresNothing() throws Exception {
+        HttpFiles.Assignment next = http.assign(server.master());
         for (boolean orderly : List.of(true, false)) {
             RawHttp raw = new RawHttp(server.volume());
             raw.send("POST /" + next.id() + " HTTP/1.1\r\nHost: x\r\nContent-Type: " + BINARY
@@ -116,11 +116,11 @@ class BadRequestsTest {
     }
 
     @Test
-    void anIncompleteFormStoresNothing() throws Exception {
-        HttpFiles.Place next = http.assign(server.master());
+    void incompleteFormStoresNothing() throws Exception {
+        HttpFiles.Assignment next = http.assign(server.master());
         String head = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a\"\r\n\r\nhalf of";
-        FullResponse answer = http.post(url(next), "multipart/form-data; boundary=b", head.getBytes());
-        assertThat(answer.status()).isEqualTo(400);
+        FullResponse response = http.post(url(next), "multipart/form-data; boundary=b", head.getBytes());
+        assertThat(response.status()).isEqualTo(400);
         FullResponse noBoundary = http.post(url(next), "multipart/form-data", head.getBytes());
         assertThat(noBoundary.status()).isEqualTo(400);
         assertThat(noBoundary.text()).contains("boundary");
@@ -128,8 +128,8 @@ class BadRequestsTest {
     }
 
     @Test
-    void anIncompleteChunkedUploadStoresNothing() throws Exception {
-        HttpFiles.Place next = http.assign(server.master());
+    void incompleteChunkedUploadStoresNothing() throws Exception {
+        HttpFiles.Assignment next = http.assign(server.master());
         try (RawHttp raw = new RawHttp(server.volume())) {
             raw.send("POST /" + next.id() + " HTTP/1.1\r\nHost: x\r\nContent-Type: " + BINARY
                     + "\r\nTransfer-Encoding: chunked\r\n\r\n400\r\n");
@@ -142,12 +142,12 @@ class BadRequestsTest {
     }
 
     @Test
-    void aBodyOfExactlyTheLimitIsStoredAndOneByteMoreIsRefused() throws Exception {
-        HttpFiles.Place next = http.assign(server.master());
+    void enforcesExactSizeLimit() throws Exception {
+        HttpFiles.Assignment next = http.assign(server.master());
         byte[] tooLarge = new Seed(4).bytes(LIMIT_BYTES + 1);
-        FullResponse refused = http.post(url(next), BINARY, tooLarge);
-        assertThat(refused.status()).isEqualTo(400);
-        assertThat(refused.text()).contains("file over the limited " + LIMIT_BYTES + " bytes");
+        FullResponse rejected = http.post(url(next), BINARY, tooLarge);
+        assertThat(rejected.status()).isEqualTo(400);
+        assertThat(rejected.text()).contains("file over the limited " + LIMIT_BYTES + " bytes");
         FullResponse form = http.postForm(url(next), "a.bin", BINARY, tooLarge);
         assertThat(form.status()).isEqualTo(400);
         assertThat(http.get(url(next)).status()).isEqualTo(404);
@@ -157,8 +157,8 @@ class BadRequestsTest {
     }
 
     @Test
-    void tooLargeBodiesAreRefusedBeforeTheyAreRead() throws Exception {
-        HttpFiles.Place next = http.assign(server.master());
+    void rejectsOversizedBodyBeforeReadingIt() throws Exception {
+        HttpFiles.Assignment next = http.assign(server.master());
         try (RawHttp announced = new RawHttp(server.volume())) {
             announced.send("POST /" + next.id() + " HTTP/1.1\r\nHost: x\r\nContent-Type: " + BINARY
                     + "\r\nContent-Length: 1000000000000\r\n\r\n");
@@ -169,8 +169,8 @@ class BadRequestsTest {
                     + "\r\nTransfer-Encoding: chunked\r\n\r\n");
             byte[] chunk = ("10000\r\n" + "x".repeat(0x10000) + "\r\n").getBytes();
             Await.until("the server responds before the body ends", Duration.ofSeconds(30), () -> {
-                for (int i = 0; i < 20 && !endless.isAnswered(); i++) endless.send(chunk);
-                return endless.isAnswered();
+                for (int i = 0; i < 20 && !endless.hasResponse(); i++) endless.send(chunk);
+                return endless.hasResponse();
             });
             assertThat(endless.statusLine()).containsAnyOf(" 400 ", " 413 ");
         }
@@ -179,7 +179,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void invalidHttpIsRefused() throws Exception {
+    void rejectsInvalidHttp() throws Exception {
         for (String nonsense : List.of(
                 "\r\n\r\n\r\n", "GET\r\n\r\n", "POST / HTTP/9.9\r\n\r\n", "\u0016\u0003\u0001\u0002\u0000\u0001",
                 "GET / HTTP/1.1\r\nHost x\r\n\r\n",
@@ -201,9 +201,9 @@ class BadRequestsTest {
     @Test
     void invalidAssignOptionsAreReported() throws Exception {
         for (String option : List.of("replication=abc", "ttl=abc", "preallocate=x")) {
-            FullResponse answer = http.get(server.master() + "/dir/assign?" + option);
-            assertThat(answer.status()).as(option).isEqualTo(406);
-            assertThat(answer.json().get("error").asString()).as(option).isNotBlank();
+            FullResponse response = http.get(server.master() + "/dir/assign?" + option);
+            assertThat(response.status()).as(option).isEqualTo(406);
+            assertThat(response.json().get("error").asString()).as(option).isNotBlank();
         }
         FullResponse unknown = http.get(server.master() + "/dir/lookup?volumeId=999999");
         assertThat(unknown.status()).isEqualTo(404);
@@ -221,7 +221,7 @@ class BadRequestsTest {
                 () -> http.get(server.volume() + "/healthz").status() == 200);
     }
 
-    private static String url(HttpFiles.Place place) {
+    private static String url(HttpFiles.Assignment place) {
         return place.url() + "/" + place.id();
     }
 }

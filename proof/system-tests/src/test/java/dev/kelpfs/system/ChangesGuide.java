@@ -33,11 +33,11 @@ final class ChangesGuide implements AutoCloseable {
     }
 
     /** Configures a server to send its change notifications to the Python example. */
-    void tellIn(TestDirectory server) throws IOException {
-        Receiver.tell(server, hook.http());
+    void configureWebhook(TestDirectory server) throws IOException {
+        Receiver.writeWebhookConfig(server, hook.http());
     }
 
-    void pythonProgramIsToldOf(FilerTree filer) throws Exception {
+    void verifyPythonExample(FilerTree filer) throws Exception {
         if (!Files.isExecutable(Path.of("/usr/bin/python3"))) return;
         String program = GuideExamples.blocks(PAGE, "python").getFirst().replace("8000", String.valueOf(hook.http()));
         Path script = Files.writeString(directory.resolve("hook.py"), program);
@@ -45,7 +45,7 @@ final class ChangesGuide implements AutoCloseable {
         awaitLine("hook", List.of("python3", script.toString()), "create /told/python\\.txt", () -> { });
     }
 
-    void javaProgramFollows(FilerTree filer) throws Exception {
+    void verifyJavaExample(FilerTree filer) throws Exception {
         String example = GuideExamples.blocks(PAGE, "java").getFirst().replace("localhost:8888", filer.filer());
         List<String> command = GuideExamples.compile(directory, "Changes", PROGRAM.formatted(example));
         // The example only prints changes made after it starts.
@@ -53,13 +53,13 @@ final class ChangesGuide implements AutoCloseable {
     }
 
     private interface Change {
-        void make() throws Exception;
+        void apply() throws Exception;
     }
 
     private void awaitLine(String name, List<String> command, String line, Change change) throws Exception {
         try (ManagedProcess program = ManagedProcess.start(ProcessPlan.of(name, directory.path(), command))) {
-            program.awaitUntil("the example prints " + line, Await.LONGEST, () -> {
-                change.make();
+            program.awaitUntil("the example prints " + line, Await.MAX_TIMEOUT, () -> {
+                change.apply();
                 return program.log().find(Pattern.compile(line)).isPresent();
             });
         }

@@ -30,9 +30,9 @@ import java.util.function.Supplier;
  */
 final class ClientHistory {
     private static final int CONTENT_BYTES = 100;
-    private static final int SOME_WRITES = 30;
+    private static final int PROGRESS_WRITES = 30;
     /** Delay between a client's steps, which leaves CPU time for the servers. */
-    private static final long PAUSE_NANOS = 20_000_000;
+    private static final long STEP_DELAY_NANOS = 20_000_000;
     /** One in this many assignments uses a new collection, which requires a new volume id. */
     private static final int ASSIGNS_PER_COLLECTION = 100;
 
@@ -40,13 +40,13 @@ final class ClientHistory {
     private final Supplier<List<String>> masters;
     private final TermWatch terms;
     private final List<Thread> clients = new ArrayList<>();
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicBoolean stopped = new AtomicBoolean();
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong collections = new AtomicLong();
     private final Set<Long> keys = ConcurrentHashMap.newKeySet();
     private final Map<VolumeId, Volume> volumes = new ConcurrentHashMap<>();
     private final List<Written> written = Collections.synchronizedList(new ArrayList<>());
-    private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
 
     private record Written(FileId id, String server, Seed content) {}
 
@@ -65,7 +65,7 @@ final class ClientHistory {
     ClientHistory(HttpFiles http, Supplier<List<String>> masters) {
         this.http = http;
         this.masters = masters;
-        this.terms = new TermWatch(http, masters, place -> saw(place, ""), wrong::add);
+        this.terms = new TermWatch(http, masters, place -> recordAssignment(place, ""), violations::add);
     }
 
     void start(int clientCount, Seed seed) {
@@ -84,13 +84,13 @@ final class ClientHistory {
     /** Waits for more acknowledged writes; fails if an invariant was violated. */
     void expectMoreWrites(String what) throws InterruptedException {
         long before = acknowledged();
-        Await.until(what, MasterCluster.LIMIT, () -> acknowledged() >= before + SOME_WRITES);
-        assertThat(wrong()).isEmpty();
+        Await.until(what, MasterCluster.TIMEOUT, () -> acknowledged() >= before + PROGRESS_WRITES);
+        assertThat(violations()).isEmpty();
     }
 
     /** Returns the violations found so far. */
-    List<String> wrong() {
-        return List.copyOf(wrong);
+    List<String> violations() {
+        return List.copyOf(violations);
     }
 
     /** Returns a volume that holds a previously written file. */
@@ -98,34 +98,34 @@ final class ClientHistory {
         return written.getFirst().id.volume();
     }
 
-    void end() throws InterruptedException {
-        over.set(true);
+    void stop() throws InterruptedException {
+        stopped.set(true);
         for (Thread client : clients) client.join();
         terms.close();
     }
 
     private void work(SplittableRandom random) {
-        while (!over.get()) {
+        while (!stopped.get()) {
             try {
                 step(random);
-            } catch (IOException away) {
+            } catch (IOException unreachable) {
                 // The server is down; the next step uses another one.
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 return;
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(STEP_DELAY_NANOS);
         }
     }
 
     private void step(SplittableRandom random) throws IOException, InterruptedException {
-        Optional<HttpFiles.Place> place = assign(random);
+        Optional<HttpFiles.Assignment> place = assign(random);
         if (place.isEmpty()) return;
         FileId id = place.get().id();
         Written file = new Written(id, place.get().url(), new Seed(random.nextLong()));
-        FullResponse answer = http.post(file.server + "/" + id, "application/octet-stream", bytes(file.content));
-        if (answer.status() == 404) wrong.add("assigned to a server that does not have the volume: " + id + ": " + answer);
-        if (answer.status() != 201) return;
+        FullResponse response = http.post(file.server + "/" + id, "application/octet-stream", bytes(file.content));
+        if (response.status() == 404) violations.add("assigned to a server that does not have the volume: " + id + ": " + response);
+        if (response.status() != 201) return;
         written.add(file);
         acknowledged.incrementAndGet();
         lookUp(file, random);
@@ -134,21 +134,21 @@ final class ClientHistory {
         readBack(earlier);
     }
 
-    private Optional<HttpFiles.Place> assign(SplittableRandom random) throws IOException, InterruptedException {
+    private Optional<HttpFiles.Assignment> assign(SplittableRandom random) throws IOException, InterruptedException {
         boolean fresh = random.nextInt(ASSIGNS_PER_COLLECTION) == 0;
         String collection = fresh ? "c" + collections.incrementAndGet() : "";
         String query = fresh ? "?writableVolumeCount=1&collection=" + collection : "";
-        Optional<HttpFiles.Place> place = http.tryAssign(any(random), query);
-        place.ifPresent(found -> saw(found, collection));
+        Optional<HttpFiles.Assignment> place = http.tryAssign(any(random), query);
+        place.ifPresent(found -> recordAssignment(found, collection));
         return place;
     }
 
-    private void saw(HttpFiles.Place place, String collection) {
+    private void recordAssignment(HttpFiles.Assignment place, String collection) {
         FileId id = place.id();
-        if (!keys.add(id.key().bits())) wrong.add("the key of " + id + " was assigned twice");
-        Volume meant = new Volume(place.url(), collection);
-        Volume before = volumes.putIfAbsent(id.volume(), meant);
-        if (before != null && !before.equals(meant)) wrong.add("volume id " + id.volume() + " refers to both " + before + " and " + meant);
+        if (!keys.add(id.key().bits())) violations.add("the key of " + id + " was assigned twice");
+        Volume actual = new Volume(place.url(), collection);
+        Volume before = volumes.putIfAbsent(id.volume(), actual);
+        if (before != null && !before.equals(actual)) violations.add("volume id " + id.volume() + " refers to both " + before + " and " + actual);
     }
 
     private void lookUp(Written file, SplittableRandom random) throws IOException, InterruptedException {
@@ -157,18 +157,18 @@ final class ClientHistory {
         String of = "volume lookup for " + file.id + " on " + file.server + " via " + master + ": ";
         switch (found.status()) {
             case 200 -> {
-                if (!isNamed(file, found)) wrong.add(of + "wrong servers: " + found.text());
+                if (!listsServer(file, found)) violations.add(of + "wrong servers: " + found.text());
             }
             case 503 -> expectFoundSoon(file, found);
-            default -> wrong.add(of + found);
+            default -> violations.add(of + found);
         }
     }
 
     /** Wrong or missing data is always a violation; temporary errors are not. */
     private void readBack(Written file) throws IOException, InterruptedException {
-        FullResponse answer = http.get(file.server + "/" + file.id);
-        boolean same = answer.status() == 200 && Arrays.equals(answer.body(), bytes(file.content));
-        if (!same && answer.status() != 503) wrong.add(file.id + " was acknowledged by " + file.server + ", which now returns: " + answer);
+        FullResponse response = http.get(file.server + "/" + file.id);
+        boolean same = response.status() == 200 && Arrays.equals(response.body(), bytes(file.content));
+        if (!same && response.status() != 503) violations.add(file.id + " was acknowledged by " + file.server + ", which now returns: " + response);
     }
 
     /**
@@ -177,9 +177,9 @@ final class ClientHistory {
      */
     private void expectFoundSoon(Written file, FullResponse first) throws InterruptedException {
         try {
-            Await.until("the volume of " + file.id + " is found", MasterCluster.LIMIT, () -> !isAlive(file.server) || isFound(file));
+            Await.until("the volume of " + file.id + " is found", MasterCluster.TIMEOUT, () -> !isAlive(file.server) || isFound(file));
         } catch (AssertionError lost) {
-            wrong.add("the volume of " + file.id + " was not found: " + first.text());
+            violations.add("the volume of " + file.id + " was not found: " + first.text());
         }
     }
 
@@ -187,9 +187,9 @@ final class ClientHistory {
     private boolean isFound(Written file) throws InterruptedException {
         for (String master : masters.get()) {
             try {
-                FullResponse answer = http.get(lookup(master, file.id));
-                if (answer.status() == 200 && isNamed(file, answer)) return true;
-            } catch (IOException away) {
+                FullResponse response = http.get(lookup(master, file.id));
+                if (response.status() == 200 && listsServer(file, response)) return true;
+            } catch (IOException unreachable) {
                 continue;
             }
         }
@@ -213,9 +213,9 @@ final class ClientHistory {
         List<String> lost = new ArrayList<>();
         for (Written file : written) {
             try {
-                FullResponse answer = patient.get(file.server + "/" + file.id);
-                boolean whole = answer.status() == 200 && Arrays.equals(answer.body(), bytes(file.content));
-                if (!whole) lost.add(file.id + " at " + file.server + ": " + answer);
+                FullResponse response = patient.get(file.server + "/" + file.id);
+                boolean whole = response.status() == 200 && Arrays.equals(response.body(), bytes(file.content));
+                if (!whole) lost.add(file.id + " at " + file.server + ": " + response);
             } catch (IOException failed) {
                 lost.add(file.id + ": " + failed);
             }
@@ -232,7 +232,7 @@ final class ClientHistory {
         return master + "/dir/lookup?volumeId=" + id.volume();
     }
 
-    private static boolean isNamed(Written file, FullResponse found) {
+    private static boolean listsServer(Written file, FullResponse found) {
         for (var location : found.json().path("locations")) {
             if (location.path("url").asString("").equals(file.server)) return true;
         }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Environment for testing real clients: a server, a directory of files to upload, and assertions on stored files. */
 final class ClientSite {
-    private static final int LIMIT_SECONDS = 90;
+    private static final int TIMEOUT_SECONDS = 90;
     /** A typical file name with spaces and other special characters. */
     static final String NAME = "holiday photo \u00e4 (1).jpg";
 
@@ -27,7 +27,7 @@ final class ClientSite {
     private final WeedServer server;
     private final HttpFiles http;
     private final Seed seed = Seed.announced("RealClients");
-    private int made;
+    private int counter;
 
     ClientSite(TestDirectory directory, WeedServer server, HttpFiles http) {
         this.directory = directory;
@@ -40,29 +40,29 @@ final class ClientSite {
     }
 
     /** Returns the URL for a new file. */
-    String place() throws InterruptedException {
-        return places(1);
+    String newFileUrl() throws InterruptedException {
+        return newFileUrls(1);
     }
 
     /** Returns the URL of the first of several new files; the others have the suffixes {@code _1} and so on. */
-    String places(int count) throws InterruptedException {
-        HttpFiles.Place place = Await.value("a file id is assigned", Duration.ofSeconds(60),
+    String newFileUrls(int count) throws InterruptedException {
+        HttpFiles.Assignment newFileUrl = Await.value("a file id is assigned", Duration.ofSeconds(60),
                 () -> http.tryAssign(server.master(), "?count=" + count));
-        return "http://" + place.url() + "/" + place.id();
+        return "http://" + newFileUrl.url() + "/" + newFileUrl.id();
     }
 
     /** Creates a file named {@link #NAME} with random content. */
     Path file(int bytes) throws IOException {
-        return write(NAME, seed.derive(made++).bytes(bytes));
+        return write(NAME, seed.derive(counter++).bytes(bytes));
     }
 
     Path write(String name, byte[] content) throws IOException {
-        return Files.write(Files.createDirectories(directory.resolve("files" + made++)).resolve(name), content);
+        return Files.write(Files.createDirectories(directory.resolve("files" + counter++)).resolve(name), content);
     }
 
     /** Returns an unused path for a download. */
     Path target() throws IOException {
-        return Files.createDirectories(directory.resolve("got" + made++)).resolve("file");
+        return Files.createDirectories(directory.resolve("got" + counter++)).resolve("file");
     }
 
     FullResponse get(String url, String... headers) throws IOException, InterruptedException {
@@ -81,15 +81,15 @@ final class ClientSite {
     }
 
     /** Checks that the stored file equals the original. */
-    FullResponse stored(String url, Path original) throws IOException, InterruptedException {
-        return stored(url, Files.readAllBytes(original));
+    FullResponse assertStored(String url, Path original) throws IOException, InterruptedException {
+        return assertStored(url, Files.readAllBytes(original));
     }
 
-    FullResponse stored(String url, byte[] original) throws IOException, InterruptedException {
-        FullResponse answer = get(url);
-        assertThat(answer.status()).as(url).isEqualTo(200);
-        assertThat(answer.body()).as(url).isEqualTo(original);
-        return answer;
+    FullResponse assertStored(String url, byte[] original) throws IOException, InterruptedException {
+        FullResponse response = get(url);
+        assertThat(response.status()).as(url).isEqualTo(200);
+        assertThat(response.body()).as(url).isEqualTo(original);
+        return response;
     }
 
     /**
@@ -107,7 +107,7 @@ final class ClientSite {
                 .redirectInput(new File("/dev/null")).redirectError(errors).start();
         try {
             String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("%s exits", command).isTrue();
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("%s exits", command).isTrue();
             assertThat(process.exitValue()).as("%s printed %s and %s", command, out, Files.readString(errors.toPath()))
                     .isEqualTo(exitCode);
             return out;
@@ -118,11 +118,11 @@ final class ClientSite {
     }
 
     /** Returns whether a command is installed and its output starts with the given prefix. */
-    static boolean says(String beginning, String... command) {
+    static boolean outputStartsWith(String prefix, String... command) {
         if (program(command[0]).isEmpty()) return false;
         try {
             Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).startsWith(beginning);
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).startsWith(prefix);
         } catch (IOException notStarted) {
             return false;
         }

@@ -13,7 +13,7 @@ final class ClusterUnderLoad {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final HttpFiles http = new HttpFiles();
-    private final HttpFiles impatient = new HttpFiles(TIMEOUT);
+    private final HttpFiles shortTimeoutHttp = new HttpFiles(TIMEOUT);
     private final SpreadCluster cluster;
     private final ClientHistory history;
     final NetworkFaults network;
@@ -22,7 +22,7 @@ final class ClusterUnderLoad {
 
     private ClusterUnderLoad(TestDirectory directory, Seed seed) throws Exception {
         cluster = new SpreadCluster(directory, http);
-        history = new ClientHistory(impatient, cluster::masterAddresses);
+        history = new ClientHistory(shortTimeoutHttp, cluster::masterAddresses);
         network = new NetworkFaults(cluster, http, history);
         processes = new ProcessFaults(cluster, history, seed.derive(-1).random());
         members = new MemberFaults(cluster, http, history, seed.derive(-2).random());
@@ -30,30 +30,30 @@ final class ClusterUnderLoad {
 
     /** Starts all servers and clients concurrently, and returns once writes succeed and all servers are connected. */
     static ClusterUnderLoad start(TestDirectory directory, Seed seed) throws Exception {
-        ClusterUnderLoad made = new ClusterUnderLoad(directory, seed);
+        ClusterUnderLoad created = new ClusterUnderLoad(directory, seed);
         try {
-            made.cluster.startAll();
-            made.history.start(CLIENTS, seed);
-            made.history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
-            made.cluster.awaitWhole();
-            return made;
+            created.cluster.startAll();
+            created.history.start(CLIENTS, seed);
+            created.history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
+            created.cluster.awaitHealthy();
+            return created;
         } catch (Exception | AssertionError failed) {
-            made.history.end();
-            made.shutDown();
+            created.history.stop();
+            created.shutDown();
             throw failed;
         }
     }
 
     /** Fails if the clients found any violations. */
-    void nothingWentWrong() {
-        assertThat(history.wrong()).isEmpty();
+    void assertNoViolations() {
+        assertThat(history.violations()).isEmpty();
     }
 
     /** Stops the clients, reads all acknowledged files, and stops the cluster. */
-    void end() throws InterruptedException {
-        history.end();
+    void stopAndVerify() throws InterruptedException {
+        history.stop();
         try {
-            nothingWentWrong();
+            assertNoViolations();
             assertThat(history.lost(http)).isEmpty();
             System.out.println(history.acknowledged() + " writes were acknowledged and none were lost");
         } finally {
@@ -64,6 +64,6 @@ final class ClusterUnderLoad {
     private void shutDown() {
         cluster.close();
         http.close();
-        impatient.close();
+        shortTimeoutHttp.close();
     }
 }

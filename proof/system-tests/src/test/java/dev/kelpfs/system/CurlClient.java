@@ -28,7 +28,7 @@ final class CurlClient implements RealClient {
     @Override
     public Optional<String> missing() {
         // Older versions reject this option and print no version.
-        return ClientSite.says("curl ", "curl", "--fail-with-body", "-V") ? Optional.empty()
+        return ClientSite.outputStartsWith("curl ", "curl", "--fail-with-body", "-V") ? Optional.empty()
                 : Optional.of("curl 7.76 or later is not installed (Debian: curl)");
     }
 
@@ -80,93 +80,93 @@ final class CurlClient implements RealClient {
 
     private static void form(ClientSite site, int bytes) throws Exception {
         Path file = site.file(bytes);
-        String url = site.place();
+        String url = site.newFileUrl();
         assertThat(curl(site, "-F", "file=@" + file, url))
                 .contains("\"name\":\"" + ClientSite.NAME + "\"", "\"size\":" + bytes, "\"mime\":\"image/jpeg\"");
-        FullResponse answer = site.stored(url, file);
-        assertThat(answer.header("Content-Type")).isEqualTo("image/jpeg");
-        assertThat(answer.header("Content-Disposition"))
+        FullResponse response = site.assertStored(url, file);
+        assertThat(response.header("Content-Type")).isEqualTo("image/jpeg");
+        assertThat(response.header("Content-Disposition"))
                 .isEqualTo("inline; filename*=utf-8''" + URLEncoder.encode(ClientSite.NAME, StandardCharsets.UTF_8).replace("+", "%20"));
     }
 
     private static void namedForm(ClientSite site) throws Exception {
         Path file = site.file(1000);
-        String url = site.place();
+        String url = site.newFileUrl();
         assertThat(curl(site, "-F", "file=@" + file + ";type=text/x-own;filename=a name.txt", url))
                 .contains("\"name\":\"a name.txt\"", "\"mime\":\"text/x-own\"");
-        assertThat(site.stored(url, file).header("Content-Type")).isEqualTo("text/x-own");
+        assertThat(site.assertStored(url, file).header("Content-Type")).isEqualTo("text/x-own");
     }
 
     private static void fields(ClientSite site) throws Exception {
         Path file = site.file(1000);
-        String url = site.place();
+        String url = site.newFileUrl();
         assertThat(curl(site, "-F", "title=A day", "-F", "upload=@" + file, "-F", "submit=Send", url))
                 .contains("\"name\":\"" + ClientSite.NAME + "\"");
-        site.stored(url, file);
+        site.assertStored(url, file);
     }
 
     private static void formFromPipe(ClientSite site) throws Exception {
         Path file = site.file(100_000);
-        String url = site.place();
+        String url = site.newFileUrl();
         shell(site, "cat \"$1\" | curl -sSf -F 'file=@-;filename=pipe.bin' \"$2\"", file.toString(), url);
-        site.stored(url, file);
+        site.assertStored(url, file);
     }
 
     private static void gzipPart(ClientSite site) throws Exception {
         Path file = site.write("words.txt", zipped());
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-F", "file=@" + file + ";headers=\"Content-Encoding: gzip\"", url);
-        site.stored(url, TEXT);
+        site.assertStored(url, TEXT);
         assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding")).isEqualTo("gzip");
     }
 
     private static void put(ClientSite site, int bytes) throws Exception {
         Path file = site.file(bytes);
-        String url = site.place();
+        String url = site.newFileUrl();
         assertThat(curl(site, "-T", file.toString(), url)).contains("\"size\":" + bytes);
-        site.stored(url, file);
+        site.assertStored(url, file);
     }
 
     private static void chunked(ClientSite site) throws Exception {
         Path file = site.file(LARGE);
-        String url = site.place();
+        String url = site.newFileUrl();
         shell(site, "cat \"$1\" | curl -sSf -T - \"$2\"", file.toString(), url);
-        site.stored(url, file);
+        site.assertStored(url, file);
     }
 
     private static void post(ClientSite site) throws Exception {
         Path file = site.file(100_000);
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "--data-binary", "@" + file, "-H", "Content-Type: image/x-own", url);
-        assertThat(site.stored(url, file).header("Content-Type")).isEqualTo("image/x-own");
+        assertThat(site.assertStored(url, file).header("Content-Type")).isEqualTo("image/x-own");
     }
 
     private static void postWithoutType(ClientSite site) throws Exception {
         Path file = site.file(100_000);
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "--data-binary", "@" + file, url);
-        site.stored(url, file);
+        site.assertStored(url, file);
     }
 
     private static void gzip(ClientSite site) throws Exception {
         Path file = site.write("words.gz", zipped());
-        String url = site.place();
+        String url = site.newFileUrl();
         assertThat(curl(site, "-T", file.toString(), "-H", "Content-Encoding: gzip", "-H", "Content-Type: text/plain", url))
                 .contains("\"size\":" + TEXT.length);
-        site.stored(url, TEXT);
+        site.assertStored(url, TEXT);
     }
 
     private static void empty(ClientSite site) throws Exception {
         Path file = site.write("empty", new byte[0]);
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-F", "file=@" + file, url);
-        site.stored(url, file);
+        site.assertStored(url, file);
         curl(site, "-T", file.toString(), url);
-        site.stored(url, file);
+        site.assertStored(url, file);
     }
 
     private static void compressed(ClientSite site) throws Exception {
-        String url = site.place();
+        String url = site.newFileUrl();
         Path file = site.write("words.txt", TEXT);
         curl(site, "-F", "file=@" + file, url);
         Path got = site.target();
@@ -177,7 +177,7 @@ final class CurlClient implements RealClient {
 
     private static void ranges(ClientSite site) throws Exception {
         Path file = site.file(100_000);
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-T", file.toString(), url);
         Path got = site.target();
         curl(site, "-r", "500-999", "-o", got.toString(), url);
@@ -189,7 +189,7 @@ final class CurlClient implements RealClient {
 
     private static void resumes(ClientSite site) throws Exception {
         Path file = site.file(LARGE);
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-T", file.toString(), url);
         Path got = site.target();
         Files.write(got, part(file, 0, LARGE / 3));
@@ -203,7 +203,7 @@ final class CurlClient implements RealClient {
     }
 
     private static void conditional(ClientSite site) throws Exception {
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-T", site.file(1000).toString(), url);
         Path got = site.target();
         Path tag = site.target();
@@ -215,7 +215,7 @@ final class CurlClient implements RealClient {
 
     private static void redirected(ClientSite site) throws Exception {
         Path file = site.file(1000);
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-T", file.toString(), url);
         Path got = site.target();
         curl(site, "-L", "-o", got.toString(), site.master() + url.substring(url.lastIndexOf('/')));
@@ -225,7 +225,7 @@ final class CurlClient implements RealClient {
     private static void otherVersions(ClientSite site) throws Exception {
         Path file = site.file(100_000);
         for (String version : List.of("--http2", "--http1.0")) {
-            String url = site.place();
+            String url = site.newFileUrl();
             curl(site, version, "-F", "file=@" + file, url);
             Path got = site.target();
             curl(site, version, "-o", got.toString(), url);
@@ -235,7 +235,7 @@ final class CurlClient implements RealClient {
 
     private static void keepsAlive(ClientSite site) throws Exception {
         Path file = site.file(1000);
-        String url = site.places(2);
+        String url = site.newFileUrls(2);
         String out = curl(site, "-w", "%{num_connects} ", "-o", "/dev/null", "-T", file.toString(), url,
                 "--next", "-sS", "-w", "%{num_connects} ", "-o", "/dev/null", url,
                 "--next", "-sS", "-w", "%{num_connects} ", "-o", "/dev/null", "-F", "file=@" + file, url + "_1",
@@ -245,15 +245,15 @@ final class CurlClient implements RealClient {
 
     private static void parallel(ClientSite site) throws Exception {
         Path file = site.file(100_000);
-        String url = site.places(51);
+        String url = site.newFileUrls(51);
         List<String> command = new ArrayList<>(List.of("-Z", "--parallel-max", "20"));
         for (int i = 1; i <= 50; i++) command.addAll(List.of("-o", "/dev/null", "-T", file.toString(), url + "_" + i));
         curl(site, command.toArray(String[]::new));
-        for (int i = 1; i <= 50; i++) site.stored(url + "_" + i, file);
+        for (int i = 1; i <= 50; i++) site.assertStored(url + "_" + i, file);
     }
 
     private static void delete(ClientSite site) throws Exception {
-        String url = site.place();
+        String url = site.newFileUrl();
         curl(site, "-T", site.file(1000).toString(), url);
         assertThat(curl(site, "-X", "DELETE", url)).contains("\"size\":");
         assertThat(site.get(url).status()).isEqualTo(404);

@@ -49,14 +49,14 @@ class EffectTest {
     private static VolumeCluster.Filer filer;
 
     /** Upload methods. */
-    private enum Way { FORM_BY_POST, FORM_BY_PUT, BODY_BY_PUT, BODY_BY_POST, TO_A_SERVER_WITHOUT_THE_VOLUME, SUBMIT_FORM, SUBMIT_BODY }
+    private enum UploadMethod { FORM_BY_POST, FORM_BY_PUT, BODY_BY_PUT, BODY_BY_POST, TO_A_SERVER_WITHOUT_THE_VOLUME, SUBMIT_FORM, SUBMIT_BODY }
 
     /**
      * An upload that was sent.
      *
      * @param options the option chosen for each effect, in table order
      */
-    private record Sent(Way way, List<UploadEffects.Option> options, UploadDraft draft, FileId id) {
+    private record Sent(UploadMethod uploadMethod, List<UploadEffects.Option> options, UploadDraft draft, FileId id) {
         @Override
         public String toString() {
             List<String> given = new ArrayList<>();
@@ -65,7 +65,7 @@ class EffectTest {
                 int option = effect.options().indexOf(options.get(i));
                 if (option > 0) given.add(effect.name() + (option > 1 ? " " + option : ""));
             }
-            return id + " " + way + " " + given;
+            return id + " " + uploadMethod + " " + given;
         }
     }
 
@@ -86,9 +86,9 @@ class EffectTest {
     }
 
     @Test
-    void whatAnUploadCarriesIsThereAfterACrashAtBothCopies() throws Exception {
+    void uploadOptionsSurviveCrashOnBothReplicas() throws Exception {
         Seed seed = Seed.announced("EffectTest");
-        int[] levels = Stream.concat(Stream.of(Way.values().length), UploadEffects.TABLE.stream().map(each -> each.options().size()))
+        int[] levels = Stream.concat(Stream.of(UploadMethod.values().length), UploadEffects.TABLE.stream().map(each -> each.options().size()))
                 .mapToInt(Integer::intValue).toArray();
         List<Sent> all = new ArrayList<>();
         for (int[] row : CoveringArray.rows(levels, seed.random())) all.add(send(row, seed.derive(all.size())));
@@ -103,49 +103,49 @@ class EffectTest {
     }
 
     private static Sent send(int[] row, Seed seed) throws IOException, InterruptedException {
-        Way way = Way.values()[row[0]];
+        UploadMethod uploadMethod = UploadMethod.values()[row[0]];
         // Use text so that the server compresses it, with a distinct length and content for each upload.
         UploadDraft draft = new UploadDraft(("a line of text " + seed + "\n").repeat(40).getBytes(StandardCharsets.US_ASCII));
         List<UploadEffects.Option> options = new ArrayList<>();
         for (int i = 0; i < UploadEffects.TABLE.size(); i++) options.add(UploadEffects.TABLE.get(i).options().get(row[i + 1]));
         options.forEach(option -> option.send().accept(draft));
-        if (way == Way.SUBMIT_FORM || way == Way.SUBMIT_BODY) {
+        if (uploadMethod == UploadMethod.SUBMIT_FORM || uploadMethod == UploadMethod.SUBMIT_BODY) {
             draft.query.put("replication", "001");
-            if (way == Way.SUBMIT_BODY) draft.fileHeaders.putIfAbsent("Content-Type", "application/octet-stream");
+            if (uploadMethod == UploadMethod.SUBMIT_BODY) draft.fileHeaders.putIfAbsent("Content-Type", "application/octet-stream");
             HttpRequest.Builder request = HTTP.request(CLUSTER.master() + "/submit" + draft.query());
-            FullResponse answer = HTTP.send(way == Way.SUBMIT_FORM ? draft.asForm(request, "POST") : draft.asBody(request, "POST"));
-            assertThat(answer.status()).as("%s %s: %s", way, draft.query, answer).isEqualTo(201);
-            return new Sent(way, options, draft, FileId.parse(answer.json().path("fid").asString()));
+            FullResponse response = HTTP.send(uploadMethod == UploadMethod.SUBMIT_FORM ? draft.asForm(request, "POST") : draft.asBody(request, "POST"));
+            assertThat(response.status()).as("%s %s: %s", uploadMethod, draft.query, response).isEqualTo(201);
+            return new Sent(uploadMethod, options, draft, FileId.parse(response.json().path("fid").asString()));
         }
-        HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("001"));
+        HttpFiles.Assignment place = Await.value("a file id is assigned", VolumeCluster.TIMEOUT, () -> CLUSTER.tryAssign("001"));
         // The same content with different metadata must count as a different file.
         assertThat(HTTP.postForm(place.url() + "/" + place.id(), "first.txt", "text/plain", draft.sent).status()).isEqualTo(201);
-        String server = way == Way.TO_A_SERVER_WITHOUT_THE_VOLUME ? outside.address() : place.url();
+        String server = uploadMethod == UploadMethod.TO_A_SERVER_WITHOUT_THE_VOLUME ? outside.address() : place.url();
         HttpRequest.Builder request = HTTP.request(server + "/" + place.id() + draft.query());
-        FullResponse answer = HTTP.send(switch (way) {
+        FullResponse response = HTTP.send(switch (uploadMethod) {
             case FORM_BY_POST -> draft.asForm(request, "POST");
             case FORM_BY_PUT -> draft.asForm(request, "PUT");
             case BODY_BY_POST -> draft.asBody(request, "POST");
             default -> draft.asBody(request, "PUT");
         });
-        Sent sent = new Sent(way, options, draft, place.id());
-        assertThat(answer.status()).as("%s: %s", sent, answer).isIn(201, 204);
+        Sent sent = new Sent(uploadMethod, options, draft, place.id());
+        assertThat(response.status()).as("%s: %s", sent, response).isIn(201, 204);
         return sent;
     }
 
     private static void check(Sent sent, VolumeCluster.Server server, SoftAssertions softly) throws IOException, InterruptedException {
-        FullResponse answer = HTTP.get(server.address() + "/" + sent.id + "?proxied=true");
-        softly.assertThat(answer.status()).as("%s at %s", sent, server.address()).isEqualTo(200);
-        softly.assertThat(answer.body()).as("%s at %s", sent, server.address()).isEqualTo(sent.draft.content);
+        FullResponse response = HTTP.get(server.address() + "/" + sent.id + "?proxied=true");
+        softly.assertThat(response.status()).as("%s at %s", sent, server.address()).isEqualTo(200);
+        softly.assertThat(response.body()).as("%s at %s", sent, server.address()).isEqualTo(sent.draft.content);
         int ttl = VolumeFileRecords.ttl(server.data(), sent.id.volume().toString(), sent.id.key().bits());
-        UploadEffects.Stored stored = new UploadEffects.Stored(sent.draft, answer, ttl);
+        UploadEffects.Stored stored = new UploadEffects.Stored(sent.draft, response, ttl);
         for (UploadEffects.Option option : sent.options) {
-            softly.assertThat(option.effect().fault(stored)).as("%s at %s", sent, server.address()).isEmpty();
+            softly.assertThat(option.effect().mismatch(stored)).as("%s at %s", sent, server.address()).isEmpty();
         }
     }
 
     @Test
-    void whatAnUploadToAFilerCarriesIsThereAfterACrash() throws Exception {
+    void filerUploadOptionsSurviveCrash() throws Exception {
         FilerUploads uploads = new FilerUploads(
                 HTTP, CLUSTER, filer.address(), List.of(near, far, outside), FilerEffects.table(near.address(), outside.address()));
         uploads.sendAll(Seed.announced("EffectTest"));
@@ -160,28 +160,28 @@ class EffectTest {
     }
 
     @Test
-    void whatAReadCarriesTakesEffect() throws Exception {
-        HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("000"));
+    void readOptionsTakeEffect() throws Exception {
+        HttpFiles.Assignment place = Await.value("a file id is assigned", VolumeCluster.TIMEOUT, () -> CLUSTER.tryAssign("000"));
         String url = place.url() + "/" + place.id();
         byte[] text = "0123456789".repeat(2000).getBytes(StandardCharsets.US_ASCII);
         assertThat(HTTP.postForm(url + "?ts=1700000000", "page.txt", "text/plain", text).status()).isEqualTo(201);
         String tag = HTTP.get(url).header("ETag");
-        String packed = HTTP.send(HTTP.request(url).header("Accept-Encoding", "gzip")).header("ETag");
-        assertThat(packed).isNotEqualTo(tag);
+        String gzipTag = HTTP.send(HTTP.request(url).header("Accept-Encoding", "gzip")).header("ETag");
+        assertThat(gzipTag).isNotEqualTo(tag);
         SoftAssertions softly = new SoftAssertions();
         for (ReadEffects effect : ReadEffects.TABLE) {
-            String carried = filled(effect.request(), tag, packed);
+            String carried = filled(effect.request(), tag, gzipTag);
             boolean isQuery = carried.startsWith("?");
             HttpRequest.Builder request = HTTP.request(url + (isQuery ? carried : ""));
             int colon = carried.indexOf(": ");
             if (!isQuery) request.header(carried.substring(0, colon), carried.substring(colon + 2));
-            FullResponse answer = HTTP.send(request);
-            String[] expected = filled(effect.expected(), tag, packed).split(": ", 2);
-            softly.assertThat(answer.status()).as("%s: %s", carried, answer).isEqualTo(effect.status());
-            softly.assertThat(answer.header(expected[0])).as(carried).isEqualTo(expected.length > 1 ? expected[1] : "");
+            FullResponse response = HTTP.send(request);
+            String[] expected = filled(effect.expected(), tag, gzipTag).split(": ", 2);
+            softly.assertThat(response.status()).as("%s: %s", carried, response).isEqualTo(effect.status());
+            softly.assertThat(response.header(expected[0])).as(carried).isEqualTo(expected.length > 1 ? expected[1] : "");
         }
         // A range request for the compressed representation must not resume with the uncompressed one.
-        FullResponse rest = HTTP.send(HTTP.request(url).header("Range", "bytes=100-").header("If-Range", packed));
+        FullResponse rest = HTTP.send(HTTP.request(url).header("Range", "bytes=100-").header("If-Range", gzipTag));
         softly.assertThat(rest.status()).isEqualTo(200);
         softly.assertThat(HTTP.delete(url).status()).isEqualTo(202);
         softly.assertThat(HTTP.get(url).status()).isEqualTo(404);
@@ -189,35 +189,35 @@ class EffectTest {
         softly.assertAll();
     }
 
-    private static String filled(String text, String tag, String packed) {
-        return text.replace("GZIP", packed).replace("TAG", tag);
+    private static String filled(String text, String tag, String gzipTag) {
+        return text.replace("GZIP", gzipTag).replace("TAG", tag);
     }
 
     @Test
-    void whatAnAssignmentCarriesTakesEffect() throws Exception {
+    void assignOptionsTakeEffect() throws Exception {
         SoftAssertions softly = new SoftAssertions();
         for (AssignEffects effect : AssignEffects.TABLE) {
             String value = effect.value().equals("outside") ? outside.address() : effect.value();
-            HttpFiles.Place place = Await.value("a file id is assigned for " + effect.name(), VolumeCluster.LIMIT, () ->
+            HttpFiles.Assignment place = Await.value("a file id is assigned for " + effect.name(), VolumeCluster.TIMEOUT, () ->
                     HTTP.tryAssign(CLUSTER.master(), "?" + effect.name() + "=" + value));
             if (effect.member().isEmpty()) {
                 softly.assertThat(place.url()).as(effect.name()).isEqualTo(outside.address());
             } else {
                 softly.assertThat(volume(place).at(effect.member()).asString()).as(effect.name()).isEqualTo(effect.expected());
             }
-            FullResponse refused = HTTP.get(CLUSTER.master() + "/dir/assign?" + effect.name() + "=" + effect.wrong());
-            softly.assertThat(refused.status()).as("%s=%s: %s", effect.name(), effect.wrong(), refused).isBetween(400, 499);
+            FullResponse rejected = HTTP.get(CLUSTER.master() + "/dir/assign?" + effect.name() + "=" + effect.wrong());
+            softly.assertThat(rejected.status()).as("%s=%s: %s", effect.name(), effect.wrong(), rejected).isBetween(400, 499);
         }
         for (String number : AssignEffects.NUMBERS) {
-            FullResponse refused = HTTP.get(CLUSTER.master() + "/dir/assign?" + number + "=many");
-            softly.assertThat(refused.status()).as("%s: %s", number, refused).isEqualTo(406);
+            FullResponse rejected = HTTP.get(CLUSTER.master() + "/dir/assign?" + number + "=many");
+            softly.assertThat(rejected.status()).as("%s: %s", number, rejected).isEqualTo(406);
         }
-        HttpFiles.Place several = Await.value("three ids are assigned", VolumeCluster.LIMIT, () -> HTTP.tryAssign(CLUSTER.master(), "?count=3"));
+        HttpFiles.Assignment several = Await.value("three ids are assigned", VolumeCluster.TIMEOUT, () -> HTTP.tryAssign(CLUSTER.master(), "?count=3"));
         softly.assertThat(HTTP.post(several.url() + "/" + several.id() + "_2", "a/b", new byte[] {1}).status()).isEqualTo(201);
         softly.assertThat(HTTP.post(several.url() + "/" + several.id() + "_10000", "a/b", new byte[] {1}).status()).isEqualTo(400);
-        Await.value("many", VolumeCluster.LIMIT, () -> HTTP.tryAssign(CLUSTER.master(), "?collection=many&writableVolumeCount=5"));
+        Await.value("many", VolumeCluster.TIMEOUT, () -> HTTP.tryAssign(CLUSTER.master(), "?collection=many&writableVolumeCount=5"));
         softly.assertAll();
-        Await.until("five volumes exist", VolumeCluster.LIMIT, () -> {
+        Await.until("five volumes exist", VolumeCluster.TIMEOUT, () -> {
             int volumes = 0;
             for (VolumeCluster.Server server : List.of(near, far, outside)) {
                 for (JsonNode volume : HTTP.get(server.address() + "/status").json().path("Volumes")) {
@@ -228,8 +228,8 @@ class EffectTest {
         });
     }
 
-    private static JsonNode volume(HttpFiles.Place place) throws InterruptedException {
-        return Await.value("the server lists the volume", VolumeCluster.LIMIT, () -> {
+    private static JsonNode volume(HttpFiles.Assignment place) throws InterruptedException {
+        return Await.value("the server lists the volume", VolumeCluster.TIMEOUT, () -> {
             for (JsonNode volume : HTTP.get(place.url() + "/status").json().path("Volumes")) {
                 if (volume.path("Id").asString().equals(place.id().volume().toString())) return Optional.of(volume);
             }
@@ -239,7 +239,7 @@ class EffectTest {
 
     /** The tables refer to other tests that cover some of the parameters. */
     @Test
-    void testsThatTheTablesNameExist() throws IOException {
+    void referencedTestsExist() throws IOException {
         Set<String> named = new HashSet<>();
         Stream.of(UploadEffects.IGNORED, ReadEffects.ELSEWHERE, AssignEffects.ELSEWHERE, FilerEffects.ELSEWHERE)
                 .flatMap(table -> table.values().stream()).forEach(reason -> {
@@ -255,7 +255,7 @@ class EffectTest {
     }
 
     @Test
-    void everyParameterIsInATable() throws IOException {
+    void tablesCoverEveryParameter() throws IOException {
         Set<String> known = new HashSet<>(UploadEffects.IGNORED.keySet());
         UploadEffects.TABLE.forEach(effect -> known.add(effect.name()));
         ReadEffects.TABLE.forEach(effect -> known.add(effect.name()));

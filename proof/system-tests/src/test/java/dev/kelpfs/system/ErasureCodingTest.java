@@ -35,7 +35,7 @@ class ErasureCodingTest {
     private final Seed seed = new Seed(8);
 
     @Test
-    void aVolumeSurvivesTheLossOfFourShards(TestDirectory directory) throws Exception {
+    void volumeSurvivesLossOfFourShards(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles(); VolumeCluster cluster = new VolumeCluster(directory, http)) {
             cluster.startMaster();
             List<VolumeCluster.Server> servers = new ArrayList<>();
@@ -43,12 +43,12 @@ class ErasureCodingTest {
             Map<String, byte[]> files = store(http, cluster);
             String volume = files.keySet().iterator().next().split(",")[0];
 
-            boolean isEncoded = killTheShellWhileItEncodes(directory, cluster, servers, volume);
+            boolean isEncoded = killShellDuringEncoding(directory, cluster, servers, volume);
             assertAllReadable(http, servers, files);
             // The killed shell's lock expires automatically.
             String next = isEncoded ? "lock; unlock" : "lock; ec.encode -volumeId=" + volume;
-            Await.until("another shell encodes it", Await.LONGEST,
-                    () -> EndedTool.run(directory, next, "shell", "-master=" + cluster.master()).code() == 0);
+            Await.until("another shell encodes it", Await.MAX_TIMEOUT,
+                    () -> ToolResult.run(directory, next, "shell", "-master=" + cluster.master()).code() == 0);
             assertThat(list(servers, volume + ".dat")).as("the original volume").isEmpty();
             assertThat(list(servers, volume + ".ec[0-9]+")).hasSize(14);
             for (VolumeCluster.Server server : servers) {
@@ -59,17 +59,17 @@ class ErasureCodingTest {
             List<Path> lost = list(servers, volume + ".ec(00|03|07|12)");
             for (Path shard : lost) Files.delete(shard);
             for (VolumeCluster.Server server : servers) {
-                assertThat(server.process().stop(VolumeCluster.LIMIT)).isZero();
+                assertThat(server.process().stop(VolumeCluster.TIMEOUT)).isZero();
                 server.start();
             }
-            Await.until("the master lists the ten remaining shards", Await.LONGEST, () -> shards(directory, cluster) == 10);
+            Await.until("the master lists the ten remaining shards", Await.MAX_TIMEOUT, () -> shards(directory, cluster) == 10);
             assertAllReadable(http, servers, files);
 
             shell(directory, cluster, "lock; ec.rebuild -apply");
             assertThat(list(servers, volume + ".ec[0-9]+")).hasSize(14);
             assertAllReadable(http, servers, files);
 
-            rebuildTheShardsOfADeadServer(http, directory, cluster, servers, files);
+            rebuildShardsOfDeadServer(http, directory, cluster, servers, files);
             spreadOverNewServers(http, directory, cluster, servers, files);
 
             shell(directory, cluster, "lock; ec.decode -volumeId=" + volume);
@@ -80,7 +80,7 @@ class ErasureCodingTest {
     }
 
     /** When the server comes back, its shards are duplicated on other servers. */
-    private static void rebuildTheShardsOfADeadServer(
+    private static void rebuildShardsOfDeadServer(
             HttpFiles http, TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, Map<String, byte[]> files)
             throws Exception {
         VolumeCluster.Server dead = servers.getFirst();
@@ -88,13 +88,13 @@ class ErasureCodingTest {
         int lost = list(List.of(dead), SHARDS).size();
         assertThat(lost).isBetween(1, 4);
         dead.process().kill();
-        Await.until("the master drops the dead server's shards", Await.LONGEST, () -> shards(directory, cluster) == 14 - lost);
+        Await.until("the master drops the dead server's shards", Await.MAX_TIMEOUT, () -> shards(directory, cluster) == 14 - lost);
         assertAllReadable(http, others, files);
         shell(directory, cluster, "lock; ec.rebuild -apply");
         assertThat(list(others, SHARDS)).hasSize(14);
 
         dead.start();
-        Await.until("the master lists the duplicate shards", Await.LONGEST, () -> shards(directory, cluster) == 14 + lost);
+        Await.until("the master lists the duplicate shards", Await.MAX_TIMEOUT, () -> shards(directory, cluster) == 14 + lost);
         shell(directory, cluster, "lock; ec.balance -apply");
         assertThat(list(servers, SHARDS)).extracting(Path::getFileName).hasSize(14).doesNotHaveDuplicates();
         assertAllReadable(http, servers, files);
@@ -130,7 +130,7 @@ class ErasureCodingTest {
      *
      * @return whether encoding finished before the kill, which can happen on a busy machine
      */
-    private static boolean killTheShellWhileItEncodes(
+    private static boolean killShellDuringEncoding(
             TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, String volume) throws Exception {
         ProcessPlan plan = WeedLauncher.plan("tool", directory.path(), List.of("shell", "-master=" + cluster.master()));
         ProcessBuilder builder = new ProcessBuilder(plan.command()).directory(directory.path().toFile())
@@ -141,8 +141,8 @@ class ErasureCodingTest {
             line.write("lock; ec.encode -volumeId=" + volume + "\n");
             line.flush();
             // Use a second wait to reset the polling backoff, because encoding finishes moments later.
-            Await.until("shards are created", Await.LONGEST, () -> holders(servers, volume) > 0);
-            Await.until("shards are on two servers", Await.LONGEST, () -> holders(servers, volume) > 1);
+            Await.until("shards are created", Await.MAX_TIMEOUT, () -> holders(servers, volume) > 0);
+            Await.until("shards are on two servers", Await.MAX_TIMEOUT, () -> holders(servers, volume) > 1);
             shell.destroyForcibly().waitFor();
         }
         boolean isEncoded = list(servers, volume + ".dat").isEmpty();
@@ -161,7 +161,7 @@ class ErasureCodingTest {
 
     /** Stores files in a single volume and returns their contents by id. */
     private Map<String, byte[]> store(HttpFiles http, VolumeCluster cluster) throws Exception {
-        HttpFiles.Place place = Await.value("file ids are assigned", Await.LONGEST, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
+        HttpFiles.Assignment place = Await.value("file ids are assigned", Await.MAX_TIMEOUT, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
         Map<String, byte[]> files = new HashMap<>();
         for (int i = 0; i < FILES; i++) {
             String id = place.id() + (i == 0 ? "" : "_" + i);
@@ -176,21 +176,21 @@ class ErasureCodingTest {
         int next = 0;
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             String url = servers.get(next++ % servers.size()).address() + "/" + file.getKey();
-            FullResponse answer = http.get(url);
-            assertThat(answer.status()).as(url).isEqualTo(200);
-            assertThat(answer.body()).as(url).isEqualTo(file.getValue());
+            FullResponse response = http.get(url);
+            assertThat(response.status()).as(url).isEqualTo(200);
+            assertThat(response.body()).as(url).isEqualTo(file.getValue());
         }
     }
 
     private static int shards(TestDirectory directory, VolumeCluster cluster) throws Exception {
-        EndedTool listed = EndedTool.run(directory, "volume.list -o=json", "shell", "-master=" + cluster.master());
+        ToolResult listed = ToolResult.run(directory, "volume.list -o=json", "shell", "-master=" + cluster.master());
         int shards = 0;
         for (JsonNode volume : listed.json().findValues("shards")) shards += volume.size();
         return shards;
     }
 
     private static void shell(TestDirectory directory, VolumeCluster cluster, String line) throws Exception {
-        EndedTool shell = EndedTool.run(directory, line, "shell", "-master=" + cluster.master());
+        ToolResult shell = ToolResult.run(directory, line, "shell", "-master=" + cluster.master());
         assertThat(shell.code()).as(shell.out() + shell.err()).isZero();
     }
 

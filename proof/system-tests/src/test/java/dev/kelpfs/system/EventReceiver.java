@@ -22,7 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class EventReceiver implements AutoCloseable {
     private final HttpServer server;
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private volatile boolean hasRefused;
+    private volatile boolean hasRejected;
     private volatile boolean isReady;
 
     EventReceiver() throws IOException {
@@ -30,7 +30,7 @@ final class EventReceiver implements AutoCloseable {
         server.createContext("/", exchange -> {
             String event = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             if (isReady) events.add(event);
-            else hasRefused = true;
+            else hasRejected = true;
             exchange.sendResponseHeaders(isReady ? 200 : 503, -1);
             exchange.close();
         });
@@ -53,17 +53,17 @@ final class EventReceiver implements AutoCloseable {
         return "arn:minio:sqs::hook:webhook";
     }
 
-    void awaitRefusal() throws InterruptedException {
-        Await.until("the first event is sent", Await.LONGEST, () -> hasRefused);
+    void awaitRejection() throws InterruptedException {
+        Await.until("the first event is sent", Await.MAX_TIMEOUT, () -> hasRejected);
     }
 
-    void takeEvents() {
+    void startAccepting() {
         isReady = true;
     }
 
     /** Checks the events for an object that grew by one byte per write and was then deleted. Duplicates are ignored. */
     void requireAllInOrder(int last) throws InterruptedException {
-        Await.until("the delete event is received", Await.LONGEST, () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
+        Await.until("the delete event is received", Await.MAX_TIMEOUT, () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
         assertThat(events.getFirst()).contains("s3:TestEvent");
         List<Integer> sizes = events.stream().filter(event -> event.contains("ObjectCreated:Put"))
                 .map(event -> Integer.valueOf(event.replaceAll("(?s).*\"size\":(\\d+).*", "$1"))).distinct().toList();

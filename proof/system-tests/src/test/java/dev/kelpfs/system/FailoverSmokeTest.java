@@ -89,7 +89,7 @@ class FailoverSmokeTest {
 
     /** Waits until all given nodes report the same leader, which is one of them, and returns that node. */
     private int awaitAgreedLeader(List<Integer> nodes) throws InterruptedException {
-        return Await.value("nodes " + nodes + " agree on a leader", Await.LONGEST, () -> {
+        return Await.value("nodes " + nodes + " agree on a leader", Await.MAX_TIMEOUT, () -> {
             Set<String> reported = new HashSet<>();
             List<Integer> leaders = new ArrayList<>();
             for (int node : nodes) {
@@ -105,7 +105,7 @@ class FailoverSmokeTest {
 
     private void awaitVolumeServers(int node) throws InterruptedException {
         List<String> expected = IntStream.range(0, cluster.size()).mapToObj(cluster::volume).toList();
-        Await.until("all volume servers are registered", Await.LONGEST, () ->
+        Await.until("all volume servers are registered", Await.MAX_TIMEOUT, () ->
                 getJson(cluster.master(node) + "/dir/status").findValuesAsString("Url").containsAll(expected));
     }
 
@@ -120,7 +120,7 @@ class FailoverSmokeTest {
      */
     private void writeUntilEveryNodeHasData(int node) throws InterruptedException {
         Set<String> servers = new HashSet<>();
-        Await.until("every volume server stores a file", Await.LONGEST, () -> {
+        Await.until("every volume server stores a file", Await.MAX_TIMEOUT, () -> {
             servers.addAll(awaitReplicas(node, writeFile(node)));
             if (servers.size() == cluster.size()) {
                 return true;
@@ -134,7 +134,7 @@ class FailoverSmokeTest {
     /** Retries with a new file id until an upload is acknowledged, as a client does during a failover. */
     private FileId writeFile(int node) throws InterruptedException {
         byte[] content = new Seed(acknowledged.size()).bytes(FILE_SIZE);
-        FileId id = Await.value("a write via node " + node + " is acknowledged", Await.LONGEST, () -> {
+        FileId id = Await.value("a write via node " + node + " is acknowledged", Await.MAX_TIMEOUT, () -> {
             JsonNode assigned = getJson(cluster.master(node) + "/dir/assign?replication=" + REPLICATION);
             FileId candidate = FileId.parse(assigned.get("fid").asString());
             assignedIds.add(candidate);
@@ -157,7 +157,7 @@ class FailoverSmokeTest {
 
     /** Retries while the file is unavailable, but fails immediately on wrong content. */
     private static void awaitContent(StoredFile file, Callable<Optional<byte[]>> reader) throws InterruptedException {
-        assertArrayEquals(file.content(), Await.value(file.id() + " is readable", Await.LONGEST, reader), "content of " + file.id());
+        assertArrayEquals(file.content(), Await.value(file.id() + " is readable", Await.MAX_TIMEOUT, reader), "content of " + file.id());
     }
 
     /** Reads from the first replica that is available. */
@@ -178,7 +178,7 @@ class FailoverSmokeTest {
     }
 
     private List<String> awaitReplicas(int node, FileId id) throws InterruptedException {
-        return Await.value(id + " has " + REPLICA_COUNT + " replicas", Await.LONGEST, () ->
+        return Await.value(id + " has " + REPLICA_COUNT + " replicas", Await.MAX_TIMEOUT, () ->
                 Optional.of(lookUp(node, id)).filter(servers -> servers.size() == REPLICA_COUNT));
     }
 

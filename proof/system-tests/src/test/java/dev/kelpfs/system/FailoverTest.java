@@ -33,26 +33,26 @@ class FailoverTest {
 
     private static final Seed SEED = Seed.announced("FailoverTest");
     private static HttpFiles http;
-    private static HttpFiles impatient;
+    private static HttpFiles shortTimeoutHttp;
     private static MasterCluster cluster;
     private static ClientHistory history;
 
     @BeforeAll
-    static void startThreeAtTheSameMoment(TestDirectory directory) throws InterruptedException {
+    static void startMastersConcurrently(TestDirectory directory) throws InterruptedException {
         http = new HttpFiles();
         cluster = new MasterCluster(directory, http, PRE_STOP_SECONDS);
         cluster.startAll();
-        impatient = new HttpFiles(Duration.ofSeconds(2));
-        history = new ClientHistory(impatient, cluster);
+        shortTimeoutHttp = new HttpFiles(Duration.ofSeconds(2));
+        history = new ClientHistory(shortTimeoutHttp, cluster);
         history.start(CLIENTS, SEED);
     }
 
     @AfterAll
     static void close() throws InterruptedException {
-        history.end();
+        history.stop();
         cluster.close();
         http.close();
-        impatient.close();
+        shortTimeoutHttp.close();
     }
 
     @Test
@@ -61,14 +61,14 @@ class FailoverTest {
         history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
         for (int i = 0; i < cluster.size(); i++) {
             String master = cluster.master(i);
-            Await.until("the master knows the leader", MasterCluster.LIMIT, () -> http.get(master + "/readyz").status() == 200);
-            HttpFiles.Place place = http.assign(master);
+            Await.until("the master knows the leader", MasterCluster.TIMEOUT, () -> http.get(master + "/readyz").status() == 200);
+            HttpFiles.Assignment place = http.assign(master);
             awaitStatus(200, master + "/dir/lookup?volumeId=" + place.id().volume());
             awaitStatus(404, master + "/dir/lookup?volumeId=4000");
-            Await.until("the master reports the topology", MasterCluster.LIMIT,
+            Await.until("the master reports the topology", MasterCluster.TIMEOUT,
                     () -> http.get(master + "/dir/status").json().at("/Topology/DataCenters").size() == 1);
         }
-        Await.until("all masters report the same leader", MasterCluster.LIMIT, () -> {
+        Await.until("all masters report the same leader", MasterCluster.TIMEOUT, () -> {
             Set<String> leaders = new HashSet<>();
             for (String master : cluster.masters()) {
                 leaders.add(http.get(master + "/cluster/status").json().path("Leader").asString(""));
@@ -79,18 +79,18 @@ class FailoverTest {
 
     @Test
     @Order(2)
-    void aKilledLeaderIsReplacedAndRejoins() throws Exception {
+    void killedLeaderIsReplacedAndRejoins() throws Exception {
         int leader = cluster.awaitLeader();
         cluster.process(leader).kill();
         history.expectMoreWrites("a new leader is elected");
         assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
         cluster.start(leader);
-        allAreWell();
+        awaitHealthy();
     }
 
     @Test
     @Order(3)
-    void aPausedLeaderIsReplacedAndAssignsNothingAfterwards() throws Exception {
+    void pausedLeaderIsReplacedAndStopsAssigning() throws Exception {
         int leader = cluster.awaitLeader();
         cluster.process(leader).signal(Signal.STOP);
         try {
@@ -98,24 +98,24 @@ class FailoverTest {
         } finally {
             cluster.process(leader).signal(Signal.CONT);
         }
-        Await.until("the paused master steps down", MasterCluster.LIMIT, () ->
+        Await.until("the paused master steps down", MasterCluster.TIMEOUT, () ->
                 !http.get(cluster.master(leader) + "/cluster/status").json().path("IsLeader").asBoolean(false));
-        allAreWell();
+        awaitHealthy();
     }
 
     @Test
     @Order(4)
-    void aStoppedLeaderTransfersLeadership() throws Exception {
+    void stoppedLeaderTransfersLeadership() throws Exception {
         int leader = cluster.awaitLeader();
         ManagedProcess process = cluster.process(leader);
         process.signal(Signal.TERM);
-        Await.until("a new leader is elected", MasterCluster.LIMIT, () -> cluster.leader().filter(other -> other != leader).isPresent());
+        Await.until("a new leader is elected", MasterCluster.TIMEOUT, () -> cluster.leader().filter(other -> other != leader).isPresent());
         history.expectMoreWrites("a new leader is elected");
         // Its volume server keeps serving clients for {@code preStopSeconds}.
         assertThat(process.isAlive()).as("the stopping process is still running").isTrue();
         process.kill();
         cluster.start(leader);
-        allAreWell();
+        awaitHealthy();
     }
 
     @Test
@@ -124,23 +124,23 @@ class FailoverTest {
         for (int i = 0; i < cluster.size(); i++) cluster.process(i).kill();
         cluster.startAll();
         history.expectMoreWrites("the cluster recovers");
-        allAreWell();
-        history.end();
-        assertThat(history.wrong()).isEmpty();
+        awaitHealthy();
+        history.stop();
+        assertThat(history.violations()).isEmpty();
         assertThat(history.lost(http)).isEmpty();
     }
 
     /** Retries, because the leader may change during startup. */
     private static void awaitStatus(int status, String url) throws InterruptedException {
-        Await.until(status + " from " + url, MasterCluster.LIMIT, () -> http.get(url).status() == status);
+        Await.until(status + " from " + url, MasterCluster.TIMEOUT, () -> http.get(url).status() == status);
     }
 
     /** Waits until all masters know the leader and all volume servers are connected to it. */
-    private static void allAreWell() throws InterruptedException {
+    private static void awaitHealthy() throws InterruptedException {
         for (int i = 0; i < cluster.size(); i++) {
             String master = cluster.master(i);
             List<String> servers = List.of(cluster.volume(0), cluster.volume(1), cluster.volume(2));
-            Await.until(master + " knows the leader and all servers", MasterCluster.LIMIT, () -> {
+            Await.until(master + " knows the leader and all servers", MasterCluster.TIMEOUT, () -> {
                 String page = http.get(master + "/").text();
                 return servers.stream().allMatch(page::contains) && !page.contains("presumed") && !page.contains("reachable, but")
                         && !page.contains("Offline volume servers");

@@ -14,29 +14,29 @@ enum Fault {
     ONE_MASTER_RESTARTED_AFTER_THE_OTHER(cluster -> cluster.processes.rollingRestart()),
     ALL_RESTARTED(cluster -> cluster.processes.allRestarted()),
     ALL_KILLED(cluster -> cluster.processes.allKilled()),
-    LEADER_ALONE(cluster -> cluster.network.leaderAlone()),
+    LEADER_ALONE(cluster -> cluster.network.leaderIsolated()),
     LEADER_STALLED(cluster -> cluster.network.leaderStalled()),
-    LEADER_IS_NOT_HEARD(cluster -> cluster.network.leaderIsNotHeard()),
-    LEADER_DOES_NOT_HEAR(cluster -> cluster.network.leaderDoesNotHear()),
-    CONNECTIONS_TO_THE_LEADER_REFUSED(cluster -> cluster.network.leaderIsRefused()),
-    FOLLOWER_ALONE(cluster -> cluster.network.followerAlone()),
-    EVERY_MASTER_ALONE(cluster -> cluster.network.allAlone()),
+    LEADER_IS_NOT_HEARD(cluster -> cluster.network.leaderOutboundDropped()),
+    LEADER_DOES_NOT_HEAR(cluster -> cluster.network.leaderInboundDropped()),
+    CONNECTIONS_TO_THE_LEADER_REFUSED(cluster -> cluster.network.leaderConnectionsRefused()),
+    FOLLOWER_ALONE(cluster -> cluster.network.followerIsolated()),
+    EVERY_MASTER_ALONE(cluster -> cluster.network.allIsolated()),
     DIRECTORY_OF_A_MASTER_LOST(cluster -> cluster.members.directoryLost()),
     ONE_WIPED_WHILE_ANOTHER_IS_DOWN(cluster -> cluster.members.wipedWhileAnotherIsDown()),
     ALL_MASTERS_REPLACED(cluster -> cluster.members.allReplaced());
 
-    private interface Course {
+    private interface Scenario {
         void run(ClusterUnderLoad cluster) throws Exception;
     }
 
-    private final Course course;
+    private final Scenario scenario;
 
-    Fault(Course course) {
-        this.course = course;
+    Fault(Scenario scenario) {
+        this.scenario = scenario;
     }
 
-    void happensTo(ClusterUnderLoad cluster) throws Exception {
-        course.run(cluster);
+    void injectInto(ClusterUnderLoad cluster) throws Exception {
+        scenario.run(cluster);
     }
 
     @Override

@@ -21,7 +21,7 @@ class FaultSoakTest {
     static final String ROUNDS = "kelp.soak.rounds";
 
     @Test
-    void randomFaultsOneAfterAnother(TestDirectory directory) throws Exception {
+    void survivesRandomFaultSequence(TestDirectory directory) throws Exception {
         int rounds = Integer.getInteger(ROUNDS);
         Seed seed = Seed.announced("FaultSoakTest");
         ClusterUnderLoad cluster = ClusterUnderLoad.start(directory, seed);
@@ -33,14 +33,14 @@ class FaultSoakTest {
                 Fault fault = deck.remove(random.nextInt(deck.size()));
                 System.out.println("round " + round + " of " + rounds + ": " + fault);
                 try {
-                    fault.happensTo(cluster);
-                    cluster.nothingWentWrong();
+                    fault.injectInto(cluster);
+                    cluster.assertNoViolations();
                 } catch (AssertionError failed) {
                     throw new AssertionError("round " + round + " of seed " + seed + ", " + fault + ": " + failed.getMessage(), failed);
                 }
             }
         } finally {
-            cluster.end();
+            cluster.stopAndVerify();
         }
     }
 }

@@ -24,15 +24,15 @@ class FaultsTest {
     }
 
     @AfterAll
-    static void end() throws InterruptedException {
-        if (cluster != null) cluster.end();
+    static void stop() throws InterruptedException {
+        if (cluster != null) cluster.stopAndVerify();
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"LEADER_KILLED", "FOLLOWER_KILLED", "LEADER_PAUSED",
             "DIRECTORY_OF_A_MASTER_LOST", "ONE_WIPED_WHILE_ANOTHER_IS_DOWN", "ALL_MASTERS_REPLACED"})
-    void clientsSeeNothingWrong(Fault fault) throws Exception {
-        fault.happensTo(cluster);
-        cluster.nothingWentWrong();
+    void clientsObserveNoViolations(Fault fault) throws Exception {
+        fault.injectInto(cluster);
+        cluster.assertNoViolations();
     }
 }

@@ -31,7 +31,7 @@ record FilerEffects(String name, List<Option> options) {
     /** Checks the effect. */
     interface Effect {
         /** Returns a description of the mismatch, or an empty string if there is none. */
-        String fault(Stored stored);
+        String mismatch(Stored stored);
     }
 
     /**
@@ -43,7 +43,7 @@ record FilerEffects(String name, List<Option> options) {
      *     inline
      * @param servers the addresses of all servers that hold the volume
      */
-    record Stored(FullResponse answer, JsonNode entry, Optional<JsonNode> volume, List<String> servers) {
+    record Stored(FullResponse response, JsonNode entry, Optional<JsonNode> volume, List<String> servers) {
         private String ofVolume(String pointer, String expected) {
             return volume.map(found -> difference(pointer, found.at(pointer).asString(), expected)).orElse("");
         }
@@ -77,10 +77,10 @@ record FilerEffects(String name, List<Option> options) {
                 header("Expires", "Thu, 01 Dec 2033 16:00:00 GMT"),
                 header("Seaweed-Owner", "me & <you>"),
                 new FilerEffects("Content-Type", List.of(Option.NONE, new Option(
-                        draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"), answers("Content-Type", "text/x-kelp")))),
+                        draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"), returnsHeader("Content-Type", "text/x-kelp")))),
                 new FilerEffects("Content-Encoding", List.of(Option.NONE,
-                        new Option(FilerEffects::gzip, answers("Content-Encoding", "gzip")),
-                        new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), answers("Content-Encoding", "br")))),
+                        new Option(FilerEffects::gzip, returnsHeader("Content-Encoding", "gzip")),
+                        new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), returnsHeader("Content-Encoding", "br")))),
                 // The filer's FilesOverHttpTest checks that mismatches are rejected.
                 new FilerEffects("Content-MD5", List.of(Option.NONE, new Option(
                         draft -> draft.fileHeaders.put("Content-MD5", md5(draft.sent)), stored -> ""))));
@@ -113,11 +113,11 @@ record FilerEffects(String name, List<Option> options) {
     }
 
     private static FilerEffects header(String name, String value) {
-        return new FilerEffects(name, List.of(Option.NONE, new Option(draft -> draft.headers.put(name, value), answers(name, value))));
+        return new FilerEffects(name, List.of(Option.NONE, new Option(draft -> draft.headers.put(name, value), returnsHeader(name, value))));
     }
 
-    private static Effect answers(String header, String expected) {
-        return stored -> difference(header, stored.answer.header(header), expected);
+    private static Effect returnsHeader(String header, String expected) {
+        return stored -> difference(header, stored.response.header(header), expected);
     }
 
     private static String difference(String what, String found, String expected) {
@@ -125,13 +125,13 @@ record FilerEffects(String name, List<Option> options) {
     }
 
     private static void gzip(UploadDraft draft) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(draft.content);
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
-        draft.sent = packed.toByteArray();
+        draft.sent = compressed.toByteArray();
         draft.fileHeaders.put("Content-Encoding", "gzip");
     }
 

@@ -28,7 +28,7 @@ class FilerKillTest {
     private static final int OPERATIONS = 340;
 
     @Test
-    void neitherFilesNorDataAreLostOrLeftOver(TestDirectory directory) throws Exception {
+    void killsCauseNoDataLossOrOrphans(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("FilerKillTest");
         SplittableRandom random = seed.random();
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http).withFiler();
@@ -41,15 +41,15 @@ class FilerKillTest {
             for (int kill = 1; kill <= KILLS; kill++) {
                 operate(threads, users, server, random.nextInt(OPERATIONS * 3 / 4, OPERATIONS));
                 server.start();
-                for (FilerUser user : users) user.findsItsFiles();
+                for (FilerUser user : users) user.verifyFiles();
             }
             operate(threads, users, server, Integer.MAX_VALUE);
-            for (FilerUser user : users) user.findsItsFiles();
+            for (FilerUser user : users) user.verifyFiles();
 
             String master = "-master=" + server.master();
-            Await.until("orphaned data is deleted", WeedServer.START_LIMIT, () -> EndedTool.run(
+            Await.until("orphaned data is deleted", WeedServer.START_TIMEOUT, () -> ToolResult.run(
                     directory, "volume.fsck -cutoffTimeAgo=0s", "shell", master).out().contains("no orphan data"));
-            EndedTool missing = EndedTool.run(directory, "volume.fsck -findMissingChunksInFiler", "shell", master);
+            ToolResult missing = ToolResult.run(directory, "volume.fsck -findMissingChunksInFiler", "shell", master);
             assertThat(missing.code()).as(missing.toString()).isZero();
         }
     }
@@ -64,7 +64,7 @@ class FilerKillTest {
         List<Future<?>> running = new ArrayList<>();
         for (FilerUser user : users) {
             running.add(threads.submit(() -> {
-                while (done.get() < OPERATIONS && user.operates()) {
+                while (done.get() < OPERATIONS && user.performOperation()) {
                     if (done.incrementAndGet() == killAfter) server.process().kill();
                 }
                 return null;

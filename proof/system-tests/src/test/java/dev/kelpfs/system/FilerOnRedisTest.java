@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class FilerOnRedisTest {
     @Test
-    void namesOutliveTheFilerAndTheDatabase(TestDirectory directory, TestDirectory data) throws Exception {
+    void metadataSurvivesFilerAndDatabaseKills(TestDirectory directory, TestDirectory data) throws Exception {
         try (RedisServer redis = RedisServer.start(data.path());
                 HttpFiles files = new HttpFiles(); HttpClient http = HttpClient.newHttpClient();
                 WeedServer server = new WeedServer(directory, files).withFiler()) {
@@ -50,20 +50,20 @@ class FilerOnRedisTest {
             try (PortPair ports = PortPair.reserve(); ManagedProcess second = ManagedProcess.start(WeedLauncher.plan(
                     "second", directory.path(), List.of(
                             "filer", "-ip=127.0.0.1", "-port=" + ports.http(), "-master=" + server.master())))) {
-                second.awaitLine(Pattern.compile("is on standby and will start serving when possible.*" + redis.address()), WeedServer.START_LIMIT);
-                second.awaitUntil("the standby forwards to the first filer", WeedServer.START_LIMIT, () ->
+                second.awaitLine(Pattern.compile("is on standby and will start serving when possible.*" + redis.address()), WeedServer.START_TIMEOUT);
+                second.awaitUntil("the standby forwards to the first filer", WeedServer.START_TIMEOUT, () ->
                         files.get("127.0.0.1:" + ports.http() + "/c/f1").text().equals("content 1"));
                 server.process().kill();
-                second.awaitUntil("the standby has taken over", WeedServer.START_LIMIT, () ->
+                second.awaitUntil("the standby has taken over", WeedServer.START_TIMEOUT, () ->
                         files.get("127.0.0.1:" + ports.http() + "/c/f1?metadata=true").status() == 200);
             }
             server.start();
             requireFiles(http, filer);
 
             redis.kill();
-            HttpResponse<String> refused = send(http, "PUT", filer + "/c/f0", "new");
-            assertThat(refused.statusCode()).isEqualTo(500);
-            assertThat(refused.body()).contains(redis.address());
+            HttpResponse<String> rejected = send(http, "PUT", filer + "/c/f0", "new");
+            assertThat(rejected.statusCode()).isEqualTo(500);
+            assertThat(rejected.body()).contains(redis.address());
             HttpResponse<String> health = send(http, "GET", filer + "/healthz", "");
             assertThat(health.statusCode()).isEqualTo(503);
             assertThat(health.body()).contains(redis.address());

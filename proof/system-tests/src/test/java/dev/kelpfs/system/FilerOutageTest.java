@@ -32,38 +32,38 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class FilerOutageTest {
     private static final String HOST = "127.0.0.1";
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     /** Longer than the filer's timeout for reaching a master. */
-    private static final Duration ANSWER = Duration.ofMinutes(3);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(3);
     private static final byte[] CONTENT = new Seed(9).bytes(700_000);
     private static final int LARGE = 12 << 20;
 
     private final List<PortPair> ports = List.of(PortPair.reserve(), PortPair.reserve(), PortPair.reserve(), PortPair.reserve());
-    private final HttpFiles http = new HttpFiles(ANSWER);
+    private final HttpFiles http = new HttpFiles(RESPONSE_TIMEOUT);
     private final List<ManagedProcess> processes = new ArrayList<>();
 
     @AfterEach
-    void giveBack() {
+    void tearDown() {
         processes.reversed().forEach(ManagedProcess::close);
         http.close();
         ports.forEach(PortPair::close);
     }
 
     @Test
-    void readsGoOnAndFailedWritesLeaveNothing(TestDirectory directory) throws Exception {
+    void readsContinueAndFailedWritesLeaveNoOrphans(TestDirectory directory) throws Exception {
         ManagedProcess master = startMaster(directory);
         startVolume(directory, 1);
         ManagedProcess filer = startFiler(directory);
         AtomicInteger number = new AtomicInteger();
-        FullResponse full = Await.value("the cluster is full", LIMIT, () -> {
-            FullResponse answer = put("/full-" + number.incrementAndGet(), BodyPublishers.ofByteArray(CONTENT));
-            return answer.status() == 201 ? Optional.empty() : Optional.of(answer);
+        FullResponse full = Await.value("the cluster is full", TIMEOUT, () -> {
+            FullResponse response = put("/full-" + number.incrementAndGet(), BodyPublishers.ofByteArray(CONTENT));
+            return response.status() == 201 ? Optional.empty() : Optional.of(response);
         });
         assertThat(full.status()).as(full.toString()).isEqualTo(507);
         assertThat(full.text()).contains("-max");
 
         startVolume(directory, 2);
-        Await.until("space is available again", LIMIT, () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
+        Await.until("space is available again", TIMEOUT, () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
         // The new process has never accessed that file's volume.
         filer.close();
         startFiler(directory);
@@ -75,8 +75,8 @@ class FilerOutageTest {
         assertThat(http.get(address(3) + "/cut").status()).isEqualTo(404);
 
         startMaster(directory);
-        Await.until("writes succeed again", LIMIT, () -> put("/later", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
-        Await.until("the failed upload's data is deleted", LIMIT, () -> EndedTool.run(
+        Await.until("writes succeed again", TIMEOUT, () -> put("/later", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
+        Await.until("the failed upload's data is deleted", TIMEOUT, () -> ToolResult.run(
                 directory, "volume.fsck -cutoffTimeAgo=0s", "shell", "-master=" + address(0)).out().contains("no orphan data"));
     }
 
@@ -127,8 +127,8 @@ class FilerOutageTest {
         arguments.addAll(List.of(flags));
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(command + "-" + number, directory.path(), arguments));
         processes.add(process);
-        String well = address(number) + (number == 0 ? "/cluster/healthz" : "/healthz");
-        process.awaitUntil("the server is healthy", LIMIT, () -> http.get(well).status() == 200);
+        String healthUrl = address(number) + (number == 0 ? "/cluster/healthz" : "/healthz");
+        process.awaitUntil("the server is healthy", TIMEOUT, () -> http.get(healthUrl).status() == 200);
         return process;
     }
 

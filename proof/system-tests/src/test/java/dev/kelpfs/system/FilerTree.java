@@ -47,10 +47,10 @@ record FilerTree(HttpFiles http, String filer) {
 
     /** Returns a file's content, or an empty string if it does not exist. */
     String content(String path) throws IOException, InterruptedException {
-        FullResponse answer = http.get(filer + path);
-        if (answer.status() == 404) return "";
-        expect(200, answer);
-        return answer.text();
+        FullResponse response = http.get(filer + path);
+        if (response.status() == 404) return "";
+        expect(200, response);
+        return response.text();
     }
 
     /** Returns the metadata of a directory's entries as JSON. */
@@ -73,7 +73,7 @@ record FilerTree(HttpFiles http, String filer) {
         return all;
     }
 
-    private static void expect(int status, FullResponse answer) throws IOException {
-        if (answer.status() != status) throw new IOException("expected " + status + ", got " + answer);
+    private static void expect(int status, FullResponse response) throws IOException {
+        if (response.status() != status) throw new IOException("expected " + status + ", got " + response);
     }
 }

@@ -26,16 +26,16 @@ final class FilerUploads {
     private final List<Sent> all = new ArrayList<>();
 
     /** Upload methods. */
-    private enum Way { BODY, BODY_OVER_ANOTHER_FILE, FORM, FORM_INTO_A_DIRECTORY, APPEND_TO_NOTHING }
+    private enum UploadMethod { BODY, BODY_OVER_ANOTHER_FILE, FORM, FORM_INTO_A_DIRECTORY, APPEND_TO_NOTHING }
 
-    private static final List<String> PLACE = List.of("collection", "replication", "disk", "dataCenter", "rack", "dataNode");
+    private static final List<String> PLACEMENT_PARAMETERS = List.of("collection", "replication", "disk", "dataCenter", "rack", "dataNode");
 
     /**
      * An upload that was sent.
      *
      * @param options the option chosen for each effect, in table order
      */
-    private record Sent(Way way, List<FilerEffects.Option> options, UploadDraft draft, String path) {}
+    private record Sent(UploadMethod uploadMethod, List<FilerEffects.Option> options, UploadDraft draft, String path) {}
 
     FilerUploads(HttpFiles http, VolumeCluster cluster, String filer, List<VolumeCluster.Server> servers, List<FilerEffects> table) {
         this.http = http;
@@ -47,52 +47,52 @@ final class FilerUploads {
 
     void sendAll(Seed seed) throws IOException, InterruptedException {
         IntStream options = table.stream().mapToInt(each -> each.options().size());
-        int[] levels = IntStream.concat(IntStream.of(Way.values().length), options).toArray();
+        int[] levels = IntStream.concat(IntStream.of(UploadMethod.values().length), options).toArray();
         for (int[] row : CoveringArray.rows(levels, seed.random())) all.add(send(row, all.size(), seed.derive(all.size())));
     }
 
     private Sent send(int[] row, int number, Seed seed) throws IOException, InterruptedException {
-        Way way = Way.values()[row[0]];
+        UploadMethod uploadMethod = UploadMethod.values()[row[0]];
         UploadDraft draft = new UploadDraft(("a line of text " + seed + "\n").repeat(40).getBytes(StandardCharsets.US_ASCII));
         List<FilerEffects.Option> options = new ArrayList<>();
         for (int i = 0; i < table.size(); i++) options.add(table.get(i).options().get(row[i + 1]));
         options.forEach(option -> option.send().accept(draft));
         String path = "/effects/" + number + "/file";
-        Sent sent = new Sent(way, options, draft, path);
-        if (way == Way.BODY_OVER_ANOTHER_FILE) {
+        Sent sent = new Sent(uploadMethod, options, draft, path);
+        if (uploadMethod == UploadMethod.BODY_OVER_ANOTHER_FILE) {
             HttpRequest.Builder old = http.request(filer + path + "?mode=600").header("Seaweed-Old", "1").header("Content-Language", "fr");
             assertThat(http.send(old.PUT(HttpRequest.BodyPublishers.ofString("old".repeat(1000)))).status()).isEqualTo(201);
         }
-        if (way == Way.APPEND_TO_NOTHING) {
+        if (uploadMethod == UploadMethod.APPEND_TO_NOTHING) {
             // Appended data is never stored inline.
             draft.query.remove("saveInside");
             draft.query.put("op", "append");
         }
         // Inline content has no placement, so combining the two is rejected; see the filer's FilesOverHttpTest.
-        if (draft.query.containsKey("saveInside")) draft.query.keySet().removeAll(PLACE);
-        boolean isForm = way == Way.FORM || way == Way.FORM_INTO_A_DIRECTORY;
+        if (draft.query.containsKey("saveInside")) draft.query.keySet().removeAll(PLACEMENT_PARAMETERS);
+        boolean isForm = uploadMethod == UploadMethod.FORM || uploadMethod == UploadMethod.FORM_INTO_A_DIRECTORY;
         if (isForm) draft.fileName = "file";
-        String target = way == Way.FORM_INTO_A_DIRECTORY ? path.substring(0, path.lastIndexOf('/') + 1) : path;
+        String target = uploadMethod == UploadMethod.FORM_INTO_A_DIRECTORY ? path.substring(0, path.lastIndexOf('/') + 1) : path;
         HttpRequest.Builder request = http.request(filer + target + draft.query());
-        FullResponse answer = http.send(isForm ? draft.asForm(request, "POST") : draft.asBody(request, "PUT"));
-        assertThat(answer.status()).as("%s: %s", describe(sent), answer).isEqualTo(201);
+        FullResponse response = http.send(isForm ? draft.asForm(request, "POST") : draft.asBody(request, "PUT"));
+        assertThat(response.status()).as("%s: %s", describe(sent), response).isEqualTo(201);
         return sent;
     }
 
     void checkAll(SoftAssertions softly) throws IOException, InterruptedException {
         for (Sent sent : all) {
-            FullResponse answer = http.get(filer + sent.path);
-            softly.assertThat(answer.body()).as(describe(sent)).isEqualTo(sent.draft.sent);
-            softly.assertThat(answer.header("Seaweed-Old")).as("header from the overwritten file").isEmpty();
+            FullResponse response = http.get(filer + sent.path);
+            softly.assertThat(response.body()).as(describe(sent)).isEqualTo(sent.draft.sent);
+            softly.assertThat(response.header("Seaweed-Old")).as("header from the overwritten file").isEmpty();
             JsonNode entry = http.get(filer + sent.path + "?metadata=true").json();
             List<JsonNode> found = new ArrayList<>();
             List<String> holders = new ArrayList<>();
             JsonNode chunks = entry.path("chunks");
             if (!chunks.isEmpty()) findVolume(FileId.parse(chunks.get(0).path("file_id").asString()), found, holders);
-            FilerEffects.Stored stored = new FilerEffects.Stored(answer, entry, found.stream().findFirst(), holders);
+            FilerEffects.Stored stored = new FilerEffects.Stored(response, entry, found.stream().findFirst(), holders);
             for (int i = 0; i < table.size(); i++) {
-                if (table.get(i).name().equals("saveInside") && sent.way == Way.APPEND_TO_NOTHING) continue;
-                softly.assertThat(sent.options.get(i).effect().fault(stored)).as(describe(sent)).isEmpty();
+                if (table.get(i).name().equals("saveInside") && sent.uploadMethod == UploadMethod.APPEND_TO_NOTHING) continue;
+                softly.assertThat(sent.options.get(i).effect().mismatch(stored)).as(describe(sent)).isEmpty();
             }
         }
     }
@@ -111,7 +111,7 @@ final class FilerUploads {
     private String describe(Sent sent) {
         Stream<String> given = IntStream.range(0, table.size())
                 .filter(i -> sent.options.get(i) != FilerEffects.Option.NONE).mapToObj(i -> table.get(i).name());
-        return sent.path + " " + sent.way + " " + given.toList();
+        return sent.path + " " + sent.uploadMethod + " " + given.toList();
     }
 
     /** Checks appends and partial overwrites of a file with 1 MiB chunks. */

@@ -39,7 +39,7 @@ final class FilerUser {
      *
      * @return false if the server is down, in which case the outcome is unknown
      */
-    boolean operates() throws InterruptedException {
+    boolean performOperation() throws InterruptedException {
         int directory = random.nextInt(DIRECTORIES);
         String path = directories[directory] + "/f" + random.nextInt(FILES);
         next = new TreeMap<>(files);
@@ -61,7 +61,7 @@ final class FilerUser {
                 }
                 default -> rename(directory);
             }
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             return false;
         }
         files = next;
@@ -81,9 +81,9 @@ final class FilerUser {
     }
 
     /** Fails unless the directory matches the state before or after the last operation. */
-    void findsItsFiles() throws InterruptedException {
+    void verifyFiles() throws InterruptedException {
         // Right after a restart, a volume server may not be registered yet. That causes an error, not a missing file.
-        Map<String, String> found = Await.value("all files in " + home + " are readable", Await.LONGEST, () -> Optional.of(tree.all(home)));
+        Map<String, String> found = Await.value("all files in " + home + " are readable", Await.MAX_TIMEOUT, () -> Optional.of(tree.all(home)));
         found.values().removeIf(String::isEmpty);
         if (!found.equals(files)) {
             assertThat(found.keySet()).as("files in " + home).isEqualTo(next.keySet());

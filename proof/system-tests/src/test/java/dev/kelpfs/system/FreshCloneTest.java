@@ -30,20 +30,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 class FreshCloneTest {
-    private static final Duration BUILD_LIMIT = Duration.ofMinutes(15);
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
     private static final int TERMINALS = 3;
 
     @Test
-    void threeTerminalsStartAtOnce(TestDirectory directory) throws Exception {
+    void threeTerminalsStartConcurrently(TestDirectory directory) throws Exception {
         Path root = Path.of("").toAbsolutePath().getParent().getParent();
         assumeThat(Files.exists(root.resolve(".git"))).as("not a git checkout, so it cannot be cloned").isTrue();
         Path clone = directory.resolve("clone");
         try (ManagedProcess git = ManagedProcess.start(ProcessPlan.of("git", directory.path(),
                 List.of("git", "clone", "-q", root.toString(), clone.toString())))) {
-            assertThat(git.awaitExit(BUILD_LIMIT)).as(git.log().tail()).isZero();
+            assertThat(git.awaitExit(BUILD_TIMEOUT)).as(git.log().tail()).isZero();
         }
         build(clone);
-        threeServersAnswerTheirFirstRequest(clone);
+        assertFirstRequestsSucceed(clone);
     }
 
     private static void build(Path clone) throws InterruptedException {
@@ -53,7 +53,7 @@ class FreshCloneTest {
                 terminals.add(ManagedProcess.start(ProcessPlan.of("build-" + i, clone, List.of("./weed", "version"))));
             }
             for (ManagedProcess terminal : terminals) {
-                assertThat(terminal.awaitExit(BUILD_LIMIT)).as(terminal.log().tail()).isZero();
+                assertThat(terminal.awaitExit(BUILD_TIMEOUT)).as(terminal.log().tail()).isZero();
                 assertThat(terminal.log().find(Pattern.compile("^version "))).as(terminal.log().tail()).isPresent();
             }
         } finally {
@@ -62,7 +62,7 @@ class FreshCloneTest {
     }
 
     /** The first request after the port opens must be assigned an id for a replicated file. */
-    private static void threeServersAnswerTheirFirstRequest(Path clone) throws InterruptedException {
+    private static void assertFirstRequestsSucceed(Path clone) throws InterruptedException {
         List<PortPair> masters = Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
         List<PortPair> volumes = Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
         String peers = masters.stream().map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
@@ -75,7 +75,7 @@ class FreshCloneTest {
             }
             for (PortPair master : masters) {
                 String url = "localhost:" + master.http() + "/dir/assign?replication=001";
-                FullResponse first = Await.value("a master responds at " + url, Await.LONGEST, () -> Optional.of(http.get(url)));
+                FullResponse first = Await.value("a master responds at " + url, Await.MAX_TIMEOUT, () -> Optional.of(http.get(url)));
                 assertThat(first.status()).as(first.toString()).isEqualTo(200);
             }
         } finally {

@@ -57,7 +57,7 @@ class GatewayAccessTest {
         server = new WeedServer(directory, HTTP, "-sftp", "-sftp.port=" + PORT.http(), "-sftp.userStoreFile=" + users,
                 "-webdav", "-webdav.port=" + WEBDAV.http(), "-s3.config=" + Files.writeString(directory.resolve("s3.json"), IDENTITIES))
                 .withFiler().start();
-        server.process().awaitUntil("the SFTP server accepts connections", WeedServer.START_LIMIT, () -> {
+        server.process().awaitUntil("the SFTP server accepts connections", WeedServer.START_TIMEOUT, () -> {
             try (Socket connected = new Socket(HOST, PORT.http())) {
                 return connected.isConnected();
             }
@@ -76,14 +76,14 @@ class GatewayAccessTest {
     }
 
     private static ClientSession login(String name) throws IOException {
-        ClientSession session = CLIENT.connect(name, HOST, PORT.http()).verify(Await.LONGEST).getSession();
+        ClientSession session = CLIENT.connect(name, HOST, PORT.http()).verify(Await.MAX_TIMEOUT).getSession();
         session.addPasswordIdentity(PASSWORD);
-        session.auth().verify(Await.LONGEST);
+        session.auth().verify(Await.MAX_TIMEOUT);
         return session;
     }
 
     @Test
-    void aUserFromTheUsersFileWritesToTheirHomeDirectory() throws Exception {
+    void userFromUsersFileWritesToHomeDirectory() throws Exception {
         try (ClientSession session = login("alice"); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.put(new ByteArrayInputStream(new byte[] {7}), "/upload");
         }
@@ -94,20 +94,20 @@ class GatewayAccessTest {
      * Covers three S3 users: one that is read-only, one restricted to a prefix, and one whose policy denies a prefix.
      */
     @Test
-    void usersOfBucketsHaveTheirRightsHereToo() throws Exception {
+    void s3PermissionsApplyToSftpAndWebDav() throws Exception {
         List<String> names = List.of("team/a", "other/a", "secret/a");
         for (String name : names) {
             assertThat(HTTP.postForm(server.filer() + "/buckets/pictures/" + name, "a", "text/plain", new byte[1]).status()).isEqualTo(201);
         }
-        Map<String, List<String>> rights = Map.of(
+        Map<String, List<String>> permissions = Map.of(
                 "reader", List.of("r", "r", "r"), "team", List.of("rw", "", ""), "most", List.of("rw", "rw", ""));
-        for (Map.Entry<String, List<String>> user : rights.entrySet()) {
+        for (Map.Entry<String, List<String>> user : permissions.entrySet()) {
             String login = Base64.getEncoder().encodeToString((user.getKey() + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
             try (ClientSession session = login(user.getKey()); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
                 for (int i = 0; i < names.size(); i++) {
                     String path = "/buckets/pictures/" + names.get(i);
-                    String sftp = (isDone(() -> files.read(path).readAllBytes()) ? "r" : "")
-                            + (isDone(() -> files.put(new ByteArrayInputStream(new byte[] {2}), path)) ? "w" : "");
+                    String sftp = (isAllowed(() -> files.read(path).readAllBytes()) ? "r" : "")
+                            + (isAllowed(() -> files.put(new ByteArrayInputStream(new byte[] {2}), path)) ? "w" : "");
                     assertThat(sftp).as("%s and %s over SFTP", user.getKey(), path).isEqualTo(user.getValue().get(i));
                     String url = HOST + ":" + WEBDAV.http() + path;
                     int read = HTTP.send(HTTP.request(url).header("Authorization", "Basic " + login)).status();
@@ -125,14 +125,14 @@ class GatewayAccessTest {
 
     /** Creating a bucket requires more than write permission, even when it is done by a move or copy. */
     @Test
-    void whoOnlyWritesMakesNoBucket() throws Exception {
+    void writePermissionCannotCreateBucket() throws Exception {
         assertThat(HTTP.postForm(server.filer() + "/buckets/drafts/one/a", "a", "text/plain", new byte[1]).status()).isEqualTo(201);
         String login = "Basic " + Base64.getEncoder().encodeToString(("writer:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         String webDav = HOST + ":" + WEBDAV.http();
         try (ClientSession session = login("writer"); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-            assertThat(isDone(() -> files.mkdir("/buckets/made"))).isFalse();
-            assertThat(isDone(() -> files.rename("/buckets/drafts/one", "/buckets/made"))).isFalse();
-            assertThat(isDone(() -> files.rename("/buckets/drafts/one", "/buckets/drafts/two"))).isTrue();
+            assertThat(isAllowed(() -> files.mkdir("/buckets/made"))).isFalse();
+            assertThat(isAllowed(() -> files.rename("/buckets/drafts/one", "/buckets/made"))).isFalse();
+            assertThat(isAllowed(() -> files.rename("/buckets/drafts/one", "/buckets/drafts/two"))).isTrue();
             for (String method : List.of("MKCOL", "MOVE", "COPY")) {
                 String path = method.equals("MKCOL") ? "/buckets/made" : "/buckets/drafts/two";
                 assertThat(HTTP.send(HTTP.request(webDav + path).header("Authorization", login)
@@ -151,12 +151,12 @@ class GatewayAccessTest {
         void send() throws IOException;
     }
 
-    private static boolean isDone(Request request) throws IOException {
+    private static boolean isAllowed(Request request) throws IOException {
         try {
             request.send();
             return true;
-        } catch (SftpException refused) {
-            assertThat(refused.getStatus()).isEqualTo(SftpConstants.SSH_FX_PERMISSION_DENIED);
+        } catch (SftpException denied) {
+            assertThat(denied.getStatus()).isEqualTo(SftpConstants.SSH_FX_PERMISSION_DENIED);
             return false;
         }
     }

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /** A simple HTTP client for files, which can also reach the machines of a {@link SimulatedNetwork}. Thread-safe. */
 final class HttpFiles implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration ASSIGN_LIMIT = Await.LONGEST;
+    private static final Duration ASSIGN_TIMEOUT = Await.MAX_TIMEOUT;
 
     private final HttpClient http;
     private final Duration timeout;
@@ -38,7 +38,7 @@ final class HttpFiles implements AutoCloseable {
     }
 
     /** An assigned file id and its server. */
-    record Place(FileId id, String url) {}
+    record Assignment(FileId id, String url) {}
 
     FullResponse get(String url) throws IOException, InterruptedException {
         return send(request(url).GET());
@@ -77,8 +77,8 @@ final class HttpFiles implements AutoCloseable {
     }
 
     /** Assigns a file id, retrying on 503 and while the master is down. */
-    Place assign(String master) throws InterruptedException {
-        return Await.value("a file id is assigned by " + master, ASSIGN_LIMIT, () -> tryAssign(master));
+    Assignment assign(String master) throws InterruptedException {
+        return Await.value("a file id is assigned by " + master, ASSIGN_TIMEOUT, () -> tryAssign(master));
     }
 
     /**
@@ -86,17 +86,17 @@ final class HttpFiles implements AutoCloseable {
      *
      * @return empty on 503
      */
-    Optional<Place> tryAssign(String master) throws IOException, InterruptedException {
+    Optional<Assignment> tryAssign(String master) throws IOException, InterruptedException {
         return tryAssign(master, "");
     }
 
     /** Like {@link #tryAssign(String)}, but with a query string, including its question mark. */
-    Optional<Place> tryAssign(String master, String query) throws IOException, InterruptedException {
-        FullResponse answer = get(master + "/dir/assign" + query);
-        if (answer.status() == 503) return Optional.empty();
-        if (answer.status() != 200) throw new IOException("assign: " + answer);
-        JsonNode json = answer.json();
-        return Optional.of(new Place(FileId.parse(json.get("fid").asString()), json.get("url").asString()));
+    Optional<Assignment> tryAssign(String master, String query) throws IOException, InterruptedException {
+        FullResponse response = get(master + "/dir/assign" + query);
+        if (response.status() == 503) return Optional.empty();
+        if (response.status() != 200) throw new IOException("assign: " + response);
+        JsonNode json = response.json();
+        return Optional.of(new Assignment(FileId.parse(json.get("fid").asString()), json.get("url").asString()));
     }
 
     @Override

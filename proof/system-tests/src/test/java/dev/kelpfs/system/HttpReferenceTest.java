@@ -26,7 +26,7 @@ class HttpReferenceTest {
     private static final Path PAGES = Path.of("..", "..", "docs");
     private static final String BLOCK = "```console";
     private static final String MARK = "\u0001example ";
-    private static final int LIMIT_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 300;
 
     /**
      * An example from a page.
@@ -36,36 +36,36 @@ class HttpReferenceTest {
     private record Example(int line, String command, String expected) {}
 
     @Test
-    void theExamplesOfTheHttpReferenceWork(TestDirectory directory) throws Exception {
+    void volumeServerExamplesWork(TestDirectory directory) throws Exception {
         check("http.md", 60, directory);
     }
 
     @Test
-    void theExamplesOfTheFirstStepsWork(TestDirectory directory) throws Exception {
+    void firstStepsExamplesWork(TestDirectory directory) throws Exception {
         check(List.of("../README.md", "first-steps.md"), 20, directory);
     }
 
     @Test
-    void theExamplesOfTheMasterWork(TestDirectory directory) throws Exception {
+    void masterExamplesWork(TestDirectory directory) throws Exception {
         check("master.md", 15, directory);
     }
 
     @Test
-    void soDoFilesWithNames(TestDirectory directory) throws Exception {
+    void filerExamplesWork(TestDirectory directory) throws Exception {
         check(List.of("filer.md", "key-value.md", "filer-http.md"), 60, directory);
     }
 
-    private static void check(String page, int leastExamples, TestDirectory directory) throws Exception {
-        check(List.of(page), leastExamples, directory);
+    private static void check(String page, int minExamples, TestDirectory directory) throws Exception {
+        check(List.of(page), minExamples, directory);
     }
 
-    private static void check(List<String> pages, int leastExamples, TestDirectory directory) throws Exception {
+    private static void check(List<String> pages, int minExamples, TestDirectory directory) throws Exception {
         for (String program : List.of("bash", "curl", "gzip", "openssl")) {
             assumeThat(installed(program)).as(program + " is not installed").isTrue();
         }
         List<Example> examples = new ArrayList<>();
         for (String page : pages) examples.addAll(examples(Files.readAllLines(PAGES.resolve(page))));
-        assertThat(examples).hasSizeGreaterThan(leastExamples);
+        assertThat(examples).hasSizeGreaterThan(minExamples);
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http).withFiler().start()) {
             http.assign(server.master());
             List<String> printed = run(examples, directory, server);
@@ -108,7 +108,7 @@ class HttpReferenceTest {
     }
 
     /** Replaces the {@code weed mini} addresses used in the pages with those of the test server. */
-    private static String here(String command, WeedServer server) {
+    private static String localize(String command, WeedServer server) {
         return command.replace("localhost:9333", server.master()).replace("localhost:9340", server.volume())
                 .replace("localhost:8888", server.filer());
     }
@@ -118,7 +118,7 @@ class HttpReferenceTest {
             throws IOException, InterruptedException {
         StringBuilder script = new StringBuilder("curl() { command curl --no-progress-meter --max-time 30 \"$@\"; }\n");
         for (Example example : examples) {
-            script.append("printf '").append(MARK).append("\\n'\n").append(here(example.command, server)).append('\n');
+            script.append("printf '").append(MARK).append("\\n'\n").append(localize(example.command, server)).append('\n');
         }
         Path file = Files.writeString(directory.resolve("examples.sh"), script.toString());
         Path out = directory.resolve("examples.out");
@@ -128,7 +128,7 @@ class HttpReferenceTest {
         shell.environment().put("VOLUME", server.volume());
         shell.environment().put("FILER", server.filer());
         Process process = shell.start();
-        assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("the examples finish").isTrue();
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("the examples finish").isTrue();
         String all = Files.readString(out, StandardCharsets.UTF_8).replace("\r", "");
         List<String> printed = new ArrayList<>(List.of(all.split(Pattern.quote(MARK + "\n"), -1)));
         return printed.subList(1, printed.size());

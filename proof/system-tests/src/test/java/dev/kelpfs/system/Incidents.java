@@ -37,7 +37,7 @@ final class Incidents {
         return missingDisk != null;
     }
 
-    void happen(Incident incident) throws Exception {
+    void inject(Incident incident) throws Exception {
         Server server = cluster.servers().get(random.nextInt(cluster.servers().size()));
         switch (incident) {
             case VOLUME_SERVER_KILLED -> {
@@ -62,35 +62,35 @@ final class Incidents {
                 server.stop();
                 server.start("-minFreeSpace=100");
                 // Space becomes available again a little later.
-                succeeds("volume.list");
+                runUntilSuccess("volume.list");
                 server.stop();
                 server.start();
             }
-            case SERVER_EMPTIED -> empty(server);
+            case SERVER_EMPTIED -> evacuate(server);
             case MASTER_DIRECTORY_LOST -> {
                 // Only the master records which volumes a missing disk held.
-                returnDisk();
+                remountDisk();
                 cluster.killMaster();
                 OperatedCluster.delete(cluster.outside("mdir"));
                 cluster.startMaster();
             }
             case VOLUME_MOVED_BY_HAND -> moveVolume(server);
-            case MAINTENANCE -> succeeds(
+            case MAINTENANCE -> runUntilSuccess(
                     "lock; volume.fix.replication -apply; volume.balance -apply; volume.vacuum -garbageThreshold=0.01");
         }
     }
 
-    private void succeeds(String commands) throws InterruptedException {
-        Await.until(commands + " succeeds", Await.LONGEST, () -> {
-            EndedTool ended = cluster.shell(commands);
-            if (ended.code() != 0) throw new IOException(ended.toString());
+    private void runUntilSuccess(String commands) throws InterruptedException {
+        Await.until(commands + " succeeds", Await.MAX_TIMEOUT, () -> {
+            ToolResult result = cluster.shell(commands);
+            if (result.code() != 0) throw new IOException(result.toString());
             return true;
         });
     }
 
     private void moveDisk(Server server) throws Exception {
         if (isDiskMissing()) {
-            returnDisk();
+            remountDisk();
             return;
         }
         Path disk = server.disks().get(random.nextInt(2));
@@ -101,7 +101,7 @@ final class Incidents {
     }
 
     /** Remounts the missing disk, if any. */
-    void returnDisk() throws Exception {
+    void remountDisk() throws Exception {
         Path disk = missingDisk;
         if (disk == null) return;
         Server server = cluster.servers().stream().filter(each -> each.disks().contains(disk)).findAny().orElseThrow();
@@ -123,14 +123,14 @@ final class Incidents {
         }
     }
 
-    private void empty(Server server) throws Exception {
-        returnDisk();
-        succeeds("lock; volumeServer.evacuate -node=" + server.address() + " -apply");
+    private void evacuate(Server server) throws Exception {
+        remountDisk();
+        runUntilSuccess("lock; volumeServer.evacuate -node=" + server.address() + " -apply");
         for (Path disk : server.disks()) {
             assertThat(volumeFiles(disk)).as("%s was evacuated", server.address()).noneMatch(file -> file.toString().endsWith(".dat"));
         }
         server.stop();
-        succeeds("lock; cluster.forget -node=" + server.address());
+        runUntilSuccess("lock; cluster.forget -node=" + server.address());
         for (Path disk : server.disks()) OperatedCluster.delete(disk);
         server.changeAddress();
         server.start();
@@ -138,7 +138,7 @@ final class Incidents {
 
     /** Moves a volume's files by hand to the next server, choosing a volume that it does not have. */
     private void moveVolume(Server from) throws Exception {
-        returnDisk();
+        remountDisk();
         Server to = cluster.servers().get((cluster.servers().indexOf(from) + 1) % cluster.servers().size());
         from.stop();
         to.stop();

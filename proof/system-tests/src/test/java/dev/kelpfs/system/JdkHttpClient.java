@@ -41,30 +41,30 @@ final class JdkHttpClient implements RealClient {
     @Override
     public List<Trial> trials() {
         return List.of(
-                new Trial("PUT of a file, GET, HEAD, DELETE", site -> with(site, JdkHttpClient::lifeOfAFile)),
+                new Trial("PUT of a file, GET, HEAD, DELETE", site -> with(site, JdkHttpClient::fileLifecycle)),
                 new Trial("expectContinue", site -> with(site, JdkHttpClient::waitsForContinue)),
                 new Trial("stream of unknown length", site -> with(site, JdkHttpClient::streams)),
-                new Trial("range request, stream closed early", site -> with(site, JdkHttpClient::leavesEarly)),
-                new Trial("100 concurrent uploads", site -> with(site, JdkHttpClient::many)),
-                new Trial("follows the master's redirect", site -> with(site, JdkHttpClient::follows)));
+                new Trial("range request, stream closed early", site -> with(site, JdkHttpClient::closesStreamEarly)),
+                new Trial("100 concurrent uploads", site -> with(site, JdkHttpClient::concurrentUploads)),
+                new Trial("follows the master's redirect", site -> with(site, JdkHttpClient::followsRedirect)));
     }
 
-    private interface Use {
-        void of(HttpClient client, ClientSite site) throws Exception;
+    private interface ClientAction {
+        void run(HttpClient client, ClientSite site) throws Exception;
     }
 
-    private static void with(ClientSite site, Use use) throws Exception {
+    private static void with(ClientSite site, ClientAction use) throws Exception {
         HttpClient client = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
         try {
-            use.of(client, site);
+            use.run(client, site);
         } finally {
             client.shutdownNow();
         }
     }
 
-    private static void lifeOfAFile(HttpClient client, ClientSite site) throws Exception {
+    private static void fileLifecycle(HttpClient client, ClientSite site) throws Exception {
         Path file = site.file(LARGE);
-        URI url = URI.create(site.place());
+        URI url = URI.create(site.newFileUrl());
         HttpRequest put = HttpRequest.newBuilder(url).PUT(BodyPublishers.ofFile(file)).build();
         HttpResponse<String> stored = client.send(put, BodyHandlers.ofString());
         assertThat(stored.statusCode()).as(stored.body()).isEqualTo(201);
@@ -80,26 +80,26 @@ final class JdkHttpClient implements RealClient {
 
     private static void waitsForContinue(HttpClient client, ClientSite site) throws Exception {
         Path file = site.file(LARGE);
-        String url = site.place();
+        String url = site.newFileUrl();
         HttpRequest put = HttpRequest.newBuilder(URI.create(url)).expectContinue(true).PUT(BodyPublishers.ofFile(file)).build();
         assertThat(client.send(put, BodyHandlers.ofString()).statusCode()).isEqualTo(201);
-        site.stored(url, file);
+        site.assertStored(url, file);
         HttpRequest bad = HttpRequest.newBuilder(URI.create(url + "zz")).expectContinue(true).PUT(BodyPublishers.ofFile(file)).build();
         assertThat(client.send(bad, BodyHandlers.ofString()).statusCode()).as("rejected before the body is sent").isEqualTo(400);
     }
 
     private static void streams(HttpClient client, ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(LARGE));
-        String url = site.place();
+        String url = site.newFileUrl();
         HttpRequest put = HttpRequest.newBuilder(URI.create(url))
                 .PUT(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(content))).build();
         assertThat(client.send(put, BodyHandlers.ofString()).statusCode()).isEqualTo(201);
-        site.stored(url, content);
+        site.assertStored(url, content);
     }
 
-    private static void leavesEarly(HttpClient client, ClientSite site) throws Exception {
+    private static void closesStreamEarly(HttpClient client, ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(LARGE));
-        String url = site.place();
+        String url = site.newFileUrl();
         site.put(url, content);
         for (int i = 0; i < 10; i++) {
             HttpRequest get = HttpRequest.newBuilder(URI.create(url)).header("Range", "bytes=1000000-").build();
@@ -109,27 +109,27 @@ final class JdkHttpClient implements RealClient {
                 assertThat(body.readNBytes(1000)).isEqualTo(Arrays.copyOfRange(content, 1_000_000, 1_001_000));
             }
         }
-        site.stored(url, content);
+        site.assertStored(url, content);
     }
 
-    private static void many(HttpClient client, ClientSite site) throws Exception {
+    private static void concurrentUploads(HttpClient client, ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(10_000));
-        String url = site.places(101);
+        String url = site.newFileUrls(101);
         List<CompletableFuture<HttpResponse<String>>> all = new ArrayList<>();
         for (int i = 1; i <= 100; i++) {
             HttpRequest put = HttpRequest.newBuilder(URI.create(url + "_" + i)).PUT(BodyPublishers.ofByteArray(content)).build();
             all.add(client.sendAsync(put, BodyHandlers.ofString()));
         }
         for (CompletableFuture<HttpResponse<String>> one : all) {
-            HttpResponse<String> answer = one.get(60, TimeUnit.SECONDS);
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+            HttpResponse<String> response = one.get(60, TimeUnit.SECONDS);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         }
-        for (int i = 1; i <= 100; i++) site.stored(url + "_" + i, content);
+        for (int i = 1; i <= 100; i++) site.assertStored(url + "_" + i, content);
     }
 
-    private static void follows(HttpClient client, ClientSite site) throws Exception {
+    private static void followsRedirect(HttpClient client, ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(1000));
-        String url = site.place();
+        String url = site.newFileUrl();
         site.put(url, content);
         URI atMaster = URI.create(site.master() + url.substring(url.lastIndexOf('/')));
         assertThat(client.send(HttpRequest.newBuilder(atMaster).build(), BodyHandlers.ofByteArray()).body()).isEqualTo(content);

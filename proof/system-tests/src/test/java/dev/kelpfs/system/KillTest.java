@@ -21,7 +21,7 @@ class KillTest {
     private static final int CLIENTS = 24;
 
     @Test
-    void aKillDuringWritesLosesNothingAcknowledged(TestDirectory directory)
+    void killLosesNoAcknowledgedWrites(TestDirectory directory)
             throws Exception {
         Seed seed = Seed.announced("KillTest");
         SplittableRandom random = seed.random();

@@ -27,32 +27,32 @@ final class Ledger {
 
     /** The state of one file. Accessed by its client, and by the checker once all clients have finished. */
     static final class Entry {
-        private final HttpFiles.Place place;
-        private Optional<Content> certain = Optional.empty();
-        private @Nullable Optional<Content> underWay;
+        private final HttpFiles.Assignment place;
+        private Optional<Content> confirmed = Optional.empty();
+        private @Nullable Optional<Content> pending;
 
-        private Entry(HttpFiles.Place place) {
+        private Entry(HttpFiles.Assignment place) {
             this.place = place;
         }
 
-        HttpFiles.Place place() {
+        HttpFiles.Assignment place() {
             return place;
         }
 
         /** Records a pending change. Must be called before the request is sent. */
         void begin(Optional<Content> after) {
-            underWay = after;
+            pending = after;
         }
 
         /** Marks the pending change as acknowledged. Must be called after the response is received. */
         void acknowledge() {
-            if (underWay == null) throw new IllegalStateException("no pending change for " + place);
-            certain = underWay;
-            underWay = null;
+            if (pending == null) throw new IllegalStateException("no pending change for " + place);
+            confirmed = pending;
+            pending = null;
         }
 
         boolean isStored() {
-            return underWay == null && certain.isPresent();
+            return pending == null && confirmed.isPresent();
         }
 
         /**
@@ -61,19 +61,19 @@ final class Ledger {
          * @return the violation, if any
          */
         Optional<String> check(FullResponse read) {
-            List<Optional<Content>> right = new ArrayList<>(List.of(certain));
-            if (underWay != null) right.add(underWay);
-            for (Optional<Content> state : right) {
+            List<Optional<Content>> allowed = new ArrayList<>(List.of(confirmed));
+            if (pending != null) allowed.add(pending);
+            for (Optional<Content> state : allowed) {
                 boolean same = state.isPresent()
                         ? read.status() == 200 && Arrays.equals(read.body(), state.get().bytes())
                         : read.status() == 404;
                 if (same) {
-                    certain = state;
-                    underWay = null;
+                    confirmed = state;
+                    pending = null;
                     return Optional.empty();
                 }
             }
-            return Optional.of(place.id() + " must be one of " + right + ", but the read returned status " + read.status() + " and " + read.body().length + " bytes");
+            return Optional.of(place.id() + " must be one of " + allowed + ", but the read returned status " + read.status() + " and " + read.body().length + " bytes");
         }
     }
 
@@ -82,7 +82,7 @@ final class Ledger {
      *
      * @throws AssertionError if the id was already assigned
      */
-    Entry open(HttpFiles.Place place) {
+    Entry open(HttpFiles.Assignment place) {
         FileId id = place.id();
         Entry entry = new Entry(place);
         // Compare only volume and key, because keys must be unique regardless of the cookie.

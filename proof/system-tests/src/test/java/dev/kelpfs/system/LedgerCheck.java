@@ -16,21 +16,21 @@ final class LedgerCheck {
 
     static void run(HttpFiles http, Ledger ledger) throws InterruptedException {
         Iterator<Ledger.Entry> all = ledger.entries().iterator();
-        ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
+        ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
         List<Thread> readers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
             readers.add(Thread.ofVirtual().name("reader-" + i).start(() -> {
                 for (Ledger.Entry entry = next(all); entry != null; entry = next(all)) {
                     try {
-                        entry.check(http.get(entry.place().url() + "/" + entry.place().id())).ifPresent(wrong::add);
+                        entry.check(http.get(entry.place().url() + "/" + entry.place().id())).ifPresent(violations::add);
                     } catch (Exception unreadable) {
-                        wrong.add("cannot read " + entry.place().id() + ": " + unreadable);
+                        violations.add("cannot read " + entry.place().id() + ": " + unreadable);
                     }
                 }
             }));
         }
         for (Thread reader : readers) reader.join();
-        assertThat(wrong).as("checked %d files", ledger.entries().size()).isEmpty();
+        assertThat(violations).as("checked %d files", ledger.entries().size()).isEmpty();
     }
 
     private static Ledger.@Nullable Entry next(Iterator<Ledger.Entry> all) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LedgerTest {
     private static final Ledger.Content OLD = new Ledger.Content(new Seed(1), 10);
     private static final Ledger.Content NEW = new Ledger.Content(new Seed(2), 10);
-    private static final HttpFiles.Place PLACE = new HttpFiles.Place(FileId.parse("3,01637037d6"), "127.0.0.1:1");
+    private static final HttpFiles.Assignment PLACE = new HttpFiles.Assignment(FileId.parse("3,01637037d6"), "127.0.0.1:1");
 
     private final Ledger ledger = new Ledger();
     private final Ledger.Entry entry = ledger.open(PLACE);
@@ -50,9 +50,9 @@ class LedgerTest {
 
     @Test
     void idsAreAssignedOnce() {
-        HttpFiles.Place otherCookie = new HttpFiles.Place(FileId.parse("3,01637037d7"), PLACE.url());
+        HttpFiles.Assignment otherCookie = new HttpFiles.Assignment(FileId.parse("3,01637037d7"), PLACE.url());
         assertThatThrownBy(() -> ledger.open(otherCookie)).isInstanceOf(AssertionError.class).hasMessageContaining("twice");
-        ledger.open(new HttpFiles.Place(FileId.parse("4,01637037d6"), PLACE.url()));
+        ledger.open(new HttpFiles.Assignment(FileId.parse("4,01637037d6"), PLACE.url()));
         assertThat(ledger.entries()).hasSize(2);
     }
 

@@ -29,28 +29,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class LocalhostTest {
     private static final String LOOPBACK = "[::1]:";
-    private static final String ONLY = "::1 localhost\n";
-    private static final String FIRST = "::1 localhost\n127.0.0.1 localhost\n";
-    private static final String LAST = "127.0.0.1 localhost\n::1 localhost\n";
+    private static final String IPV6_ONLY = "::1 localhost\n";
+    private static final String IPV6_FIRST = "::1 localhost\n127.0.0.1 localhost\n";
+    private static final String IPV6_LAST = "127.0.0.1 localhost\n::1 localhost\n";
 
     private TestDirectory directory;
 
     @BeforeEach
-    void keep(TestDirectory fresh) {
+    void setUp(TestDirectory fresh) {
         directory = fresh;
     }
 
     @Test
-    void threeServersAreOneClusterWithoutIpv4() throws Exception {
-        threeServersAreOneCluster(List.of(ONLY, ONLY, ONLY));
+    void formsClusterWithoutIpv4() throws Exception {
+        assertFormsCluster(List.of(IPV6_ONLY, IPV6_ONLY, IPV6_ONLY));
     }
 
     @Test
-    void threeServersAreOneClusterWithBoth() throws Exception {
-        threeServersAreOneCluster(List.of(FIRST, LAST, FIRST));
+    void formsClusterWithDualStack() throws Exception {
+        assertFormsCluster(List.of(IPV6_FIRST, IPV6_LAST, IPV6_FIRST));
     }
 
-    private void threeServersAreOneCluster(List<String> hostsFiles) throws Exception {
+    private void assertFormsCluster(List<String> hostsFiles) throws Exception {
         assumeTrue(hasIpv6Loopback(), "this machine has no IPv6 loopback address");
         List<PortPair> masters = Stream.generate(PortPair::reserve).limit(3).toList();
         List<PortPair> volumes = Stream.generate(PortPair::reserve).limit(3).toList();
@@ -66,11 +66,11 @@ class LocalhostTest {
             }
             for (PortPair ports : masters) {
                 String master = LOOPBACK + ports.http();
-                Await.until(master + " knows the leader and all servers", MasterCluster.LIMIT, () -> {
+                Await.until(master + " knows the leader and all servers", MasterCluster.TIMEOUT, () -> {
                     String page = http.get(master + "/").text();
                     return volumes.stream().allMatch(server -> page.contains("localhost:" + server.http()));
                 });
-                HttpFiles.Place place = http.assign(master);
+                HttpFiles.Assignment place = http.assign(master);
                 assertThat(place.url()).startsWith("localhost:");
                 byte[] content = ("written through " + master).getBytes(StandardCharsets.UTF_8);
                 String file = place.url().replace("localhost:", LOOPBACK) + "/" + place.id();
@@ -79,7 +79,7 @@ class LocalhostTest {
                 for (PortPair any : masters) {
                     // The leader may change during startup, so lookups can fail briefly.
                     String lookup = LOOPBACK + any.http() + "/dir/lookup?volumeId=" + place.id().volume();
-                    Await.until(lookup + " returns " + place.url(), MasterCluster.LIMIT,
+                    Await.until(lookup + " returns " + place.url(), MasterCluster.TIMEOUT,
                             () -> http.get(lookup).text().contains(place.url()));
                 }
             }

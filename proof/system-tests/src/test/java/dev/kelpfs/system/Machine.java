@@ -67,7 +67,7 @@ final class Machine implements AutoCloseable {
     }
 
     /** Sends SIGTERM without waiting. */
-    void askToStop() {
+    void requestStop() {
         process().signal(Signal.TERM);
     }
 
@@ -77,7 +77,7 @@ final class Machine implements AutoCloseable {
      * @return its exit code
      */
     int awaitExit() throws InterruptedException {
-        int code = process().awaitExit(SpreadCluster.LIMIT);
+        int code = process().awaitExit(SpreadCluster.TIMEOUT);
         network.listening(number, false);
         return code;
     }
@@ -86,7 +86,7 @@ final class Machine implements AutoCloseable {
         process().signal(Signal.STOP);
     }
 
-    void goOn() {
+    void resume() {
         process().signal(Signal.CONT);
     }
 

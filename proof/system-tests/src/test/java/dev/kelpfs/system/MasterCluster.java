@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
  * list. More masters can be added.
  */
 final class MasterCluster implements AutoCloseable {
-    static final Duration LIMIT = Await.LONGEST;
-    private static final int FOUNDERS = 3;
+    static final Duration TIMEOUT = Await.MAX_TIMEOUT;
+    private static final int INITIAL_MASTERS = 3;
     /** Large, because clients create many collections and a server may have to take over from another. */
     private static final int MAX_VOLUMES = 1000;
 
@@ -47,7 +47,7 @@ final class MasterCluster implements AutoCloseable {
         this.preStopSeconds = preStopSeconds;
         this.directory = directory;
         this.http = http;
-        for (int i = 0; i < FOUNDERS; i++) {
+        for (int i = 0; i < INITIAL_MASTERS; i++) {
             masterPorts.add(PortPair.reserve());
             volumePorts.add(PortPair.reserve());
             processes.add(Optional.empty());
@@ -56,7 +56,7 @@ final class MasterCluster implements AutoCloseable {
 
     /** Starts one server without waiting. */
     void start(int index) {
-        String peers = masterPorts.stream().limit(FOUNDERS).map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
+        String peers = masterPorts.stream().limit(INITIAL_MASTERS).map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
         processes.set(index, Optional.of(ManagedProcess.start(WeedLauncher.plan("server" + index, directory.path(), List.of(
                 "server", "-master.ip=localhost", "-master.port=" + masterPorts.get(index).http(), "-dir=./" + index,
                 "-volume.port=" + volumePorts.get(index).http(), "-master.peers=" + peers, "-volume.preStopSeconds=" + preStopSeconds,
@@ -64,7 +64,7 @@ final class MasterCluster implements AutoCloseable {
     }
 
     void startAll() {
-        for (int i = 0; i < FOUNDERS; i++) start(i);
+        for (int i = 0; i < INITIAL_MASTERS; i++) start(i);
     }
 
     ManagedProcess process(int index) {
@@ -117,7 +117,7 @@ final class MasterCluster implements AutoCloseable {
             try {
                 JsonNode status = http.get(master(i) + "/cluster/status").json();
                 if (status.path("IsLeader").asBoolean(false)) return Optional.of(i);
-            } catch (IOException away) {
+            } catch (IOException unreachable) {
                 continue;
             }
         }
@@ -126,7 +126,7 @@ final class MasterCluster implements AutoCloseable {
 
     /** Waits for a leader. */
     int awaitLeader() throws InterruptedException {
-        return Await.value("a leader is elected", LIMIT, this::leader);
+        return Await.value("a leader is elected", TIMEOUT, this::leader);
     }
 
     @Override

@@ -28,43 +28,43 @@ final class MemberFaults {
         wiped.wipe();
         history.expectMoreWrites("writes continue after " + wiped + " lost its directory");
         cluster.startMaster(wiped);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
 
         Machine other = cluster.others(wiped).get(random.nextInt(masters.size() - 1));
         other.kill();
         history.expectMoreWrites(wiped + " forms a quorum while " + other + " is down");
         cluster.startMaster(other);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** One master is wiped while another is down; nothing is assigned until the latter is back. */
     void wipedWhileAnotherIsDown() throws Exception {
-        Machine left = cluster.awaitLeader();
-        Machine wiped = cluster.others(left).getFirst();
-        Machine down = cluster.others(left).getLast();
+        Machine survivor = cluster.awaitLeader();
+        Machine wiped = cluster.others(survivor).getFirst();
+        Machine down = cluster.others(survivor).getLast();
         down.kill();
         wiped.kill();
         wiped.wipe();
         cluster.startMaster(wiped);
-        Await.until(wiped + " reports what it is waiting for", SpreadCluster.LIMIT, () ->
+        Await.until(wiped + " reports what it is waiting for", SpreadCluster.TIMEOUT, () ->
                 cluster.status(wiped).map(status -> !status.path("WaitsFor").asString("").isEmpty()).orElse(false));
-        Await.until(left + " stops assigning", SpreadCluster.LIMIT, () -> http.get(left.address() + "/dir/assign").status() == 503);
-        refuses(left, "/dir/assign");
-        refuses(wiped, "/dir/assign");
-        refuses(wiped, "/dir/lookup?volumeId=" + history.someVolume());
-        FullResponse found = http.get(left.address() + "/dir/lookup?volumeId=" + history.someVolume());
+        Await.until(survivor + " stops assigning", SpreadCluster.TIMEOUT, () -> http.get(survivor.address() + "/dir/assign").status() == 503);
+        assertUnavailable(survivor, "/dir/assign");
+        assertUnavailable(wiped, "/dir/assign");
+        assertUnavailable(wiped, "/dir/lookup?volumeId=" + history.someVolume());
+        FullResponse found = http.get(survivor.address() + "/dir/lookup?volumeId=" + history.someVolume());
         assertThat(found.status()).as("lookup via the master that kept its state: %s", found).isEqualTo(200);
 
         cluster.startMaster(down);
         history.expectMoreWrites("the two masters with state restore the quorum");
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
-    private void refuses(Machine master, String target) throws Exception {
-        FullResponse answer = http.get(master.address() + target);
-        assertThat(answer.status()).as("%s without a quorum: %s", master, answer).isEqualTo(503);
-        assertThat(answer.header("Retry-After")).isNotEmpty();
-        assertThat(answer.json().path("error").asString("")).as("error message").isNotEmpty();
+    private void assertUnavailable(Machine master, String target) throws Exception {
+        FullResponse response = http.get(master.address() + target);
+        assertThat(response.status()).as("%s without a quorum: %s", master, response).isEqualTo(503);
+        assertThat(response.header("Retry-After")).isNotEmpty();
+        assertThat(response.json().path("error").asString("")).as("error message").isNotEmpty();
     }
 
     /** Adds two masters, removes all the old ones including the leader, and then adds a third. */
@@ -73,33 +73,33 @@ final class MemberFaults {
         Machine fourth = add();
         Machine fifth = add();
         for (Machine master : old) {
-            succeeds("cluster.raft.remove -id=" + master.address());
+            runUntilSuccess("cluster.raft.remove -id=" + master.address());
             cluster.removed(master);
             history.expectMoreWrites("writes continue without " + master);
         }
         assertThat(cluster.masters()).containsExactly(fourth, fifth);
         add();
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
 
         // A volume server whose configured masters are all gone finds the cluster through its saved master list.
         Machine server = cluster.volumeServers().getFirst();
-        server.askToStop();
+        server.requestStop();
         server.awaitExit();
         cluster.startVolumeServer(server);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
         history.expectMoreWrites("masters and volume servers form one cluster");
     }
 
     private Machine add() throws Exception {
         Machine master = cluster.startAnother();
-        succeeds("cluster.raft.add -id=" + master.address());
+        runUntilSuccess("cluster.raft.add -id=" + master.address());
         cluster.added(master);
         cluster.awaitMember(master);
         history.expectMoreWrites("writes continue after adding " + master);
         return master;
     }
 
-    private void succeeds(String line) throws InterruptedException {
-        EndedTool.awaitSuccess(line, () -> cluster.shell(line));
+    private void runUntilSuccess(String line) throws InterruptedException {
+        ToolResult.awaitSuccess(line, () -> cluster.shell(line));
     }
 }

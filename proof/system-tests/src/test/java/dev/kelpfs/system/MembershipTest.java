@@ -25,55 +25,55 @@ import tools.jackson.databind.JsonNode;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MembershipTest {
     private static final int CLIENTS = 4;
-    private static final int TRIES_OF_A_MINORITY = 4;
+    private static final int MINORITY_ATTEMPTS = 4;
 
     private static final Seed SEED = Seed.announced("MembershipTest");
     private static HttpFiles http;
-    private static HttpFiles impatient;
+    private static HttpFiles shortTimeoutHttp;
     private static TestDirectory directory;
     private static MasterCluster cluster;
     private static ClientHistory history;
 
     @BeforeAll
-    static void startThree(TestDirectory made) throws InterruptedException {
-        directory = made;
+    static void startThree(TestDirectory testDirectory) throws InterruptedException {
+        directory = testDirectory;
         http = new HttpFiles();
-        impatient = new HttpFiles(Duration.ofSeconds(2));
-        cluster = new MasterCluster(made, http);
+        shortTimeoutHttp = new HttpFiles(Duration.ofSeconds(2));
+        cluster = new MasterCluster(testDirectory, http);
         cluster.startAll();
-        history = new ClientHistory(impatient, cluster);
+        history = new ClientHistory(shortTimeoutHttp, cluster);
         history.start(CLIENTS, SEED);
         history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
     }
 
     @AfterAll
     static void close() throws InterruptedException {
-        history.end();
+        history.stop();
         cluster.close();
         http.close();
-        impatient.close();
+        shortTimeoutHttp.close();
     }
 
     @Test
     @Order(1)
-    void aMasterWithoutItsDirectoryRejoinsAndVotes() throws Exception {
+    void wipedMasterRejoinsAndVotes() throws Exception {
         int leader = cluster.awaitLeader();
         int wiped = (leader + 1) % cluster.size();
         int other = (leader + 2) % cluster.size();
         cluster.process(wiped).kill();
         cluster.wipe(wiped);
         cluster.start(wiped);
-        isMember(wiped);
+        awaitMember(wiped);
 
         cluster.process(other).kill();
         history.expectMoreWrites("the wiped master forms a quorum with one other master");
         cluster.start(other);
-        isMember(other);
+        awaitMember(other);
     }
 
     @Test
     @Order(2)
-    void withOneMasterWipedAndOneDownTheClusterWaits() throws Exception {
+    void clusterWaitsWithOneMasterWipedAndOneDown() throws Exception {
         int leader = cluster.awaitLeader();
         int wiped = (leader + 1) % cluster.size();
         int down = (leader + 2) % cluster.size();
@@ -81,49 +81,49 @@ class MembershipTest {
         cluster.process(wiped).kill();
         cluster.wipe(wiped);
         cluster.start(wiped);
-        Await.until("the wiped master reports what it is waiting for", MasterCluster.LIMIT, () -> !waitsFor(wiped).isEmpty());
-        for (int i = 0; i < TRIES_OF_A_MINORITY; i++) {
+        Await.until("the wiped master reports what it is waiting for", MasterCluster.TIMEOUT, () -> !waitsFor(wiped).isEmpty());
+        for (int i = 0; i < MINORITY_ATTEMPTS; i++) {
             assertThat(assigned(leader)).as("id assigned by a master without a quorum").isEmpty();
             assertThat(assigned(wiped)).as("id assigned by a master without state").isEmpty();
         }
 
         cluster.start(down);
         history.expectMoreWrites("the two masters with state restore the quorum");
-        isMember(wiped);
-        isMember(down);
+        awaitMember(wiped);
+        awaitMember(down);
     }
 
     @Test
     @Order(3)
-    void aMasterIsAddedAndTheLeaderRemoved() throws Exception {
+    void addsMasterAndRemovesLeader() throws Exception {
         int leader = cluster.awaitLeader();
         int added = cluster.startAnother();
-        EndedTool more = succeeds("cluster.raft.add -id=" + cluster.master(added));
+        ToolResult more = runUntilSuccess("cluster.raft.add -id=" + cluster.master(added));
         assertThat(more.out()).contains("the raft cluster has 4 servers", cluster.master(added));
 
-        succeeds("cluster.raft.remove -id=" + cluster.master(leader));
-        EndedTool fewer = succeeds("cluster.raft.ps");
+        runUntilSuccess("cluster.raft.remove -id=" + cluster.master(leader));
+        ToolResult fewer = runUntilSuccess("cluster.raft.ps");
         assertThat(fewer.out()).contains("the raft cluster has 3 servers").doesNotContain("* " + cluster.master(leader));
         cluster.process(leader).kill();
         history.expectMoreWrites("writes continue with the two remaining masters and the new one");
 
         int before = cluster.awaitLeader();
         int next = before == added ? (leader + 1) % added : added;
-        EndedTool handed = succeeds("cluster.raft.transferLeader -id=" + cluster.master(next));
-        assertThat(handed.out()).contains(" to " + cluster.master(next));
+        ToolResult transfer = runUntilSuccess("cluster.raft.transferLeader -id=" + cluster.master(next));
+        assertThat(transfer.out()).contains(" to " + cluster.master(next));
         cluster.process(before).kill();
         history.expectMoreWrites("two of the three remaining masters form a quorum");
-        history.end();
-        assertThat(history.wrong()).isEmpty();
+        history.stop();
+        assertThat(history.violations()).isEmpty();
     }
 
-    private static EndedTool succeeds(String line) throws InterruptedException {
+    private static ToolResult runUntilSuccess(String line) throws InterruptedException {
         String masters = cluster.master(0) + "," + cluster.master(1) + "," + cluster.master(2);
-        return EndedTool.awaitSuccess(line, () -> EndedTool.run(directory, line, "shell", "-master=" + masters));
+        return ToolResult.awaitSuccess(line, () -> ToolResult.run(directory, line, "shell", "-master=" + masters));
     }
 
-    private static void isMember(int index) throws InterruptedException {
-        Await.until("master " + index + " follows the leader", MasterCluster.LIMIT, () -> {
+    private static void awaitMember(int index) throws InterruptedException {
+        Await.until("master " + index + " follows the leader", MasterCluster.TIMEOUT, () -> {
             JsonNode status = status(index);
             return !status.path("Leader").asString("").isEmpty() && status.path("WaitsFor").asString("").isEmpty();
         });
@@ -137,10 +137,10 @@ class MembershipTest {
         return http.get(cluster.master(index) + "/cluster/status").json();
     }
 
-    private static Optional<HttpFiles.Place> assigned(int index) throws InterruptedException {
+    private static Optional<HttpFiles.Assignment> assigned(int index) throws InterruptedException {
         try {
-            return impatient.tryAssign(cluster.master(index));
-        } catch (IOException refused) {
+            return shortTimeoutHttp.tryAssign(cluster.master(index));
+        } catch (IOException rejected) {
             return Optional.empty();
         }
     }

@@ -51,7 +51,7 @@ class MountTest {
             """;
 
     @Test
-    void programsWork(TestDirectory directory, TestDirectory data) throws Exception {
+    void applicationsWork(TestDirectory directory, TestDirectory data) throws Exception {
         Optional<String> missing = MountedDirectory.missing("git", "make", "cc", "rsync", "flock", "perl");
         assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(data, http).withFiler().start();
@@ -62,13 +62,13 @@ class MountTest {
             assertThat(new FilerTree(http, server.filer()).content("/copy/lib/part3.c")).isEqualTo("int part3(void) { return 3; }\n");
             Files.writeString(directory.resolve("races.pl"), RACES);
             assertThat(mount.run("perl ../races.pl")).isEmpty();
-            theDataOfAFileThatWasDeletedOpenGoes(mount, server, http);
+            verifyUnlinkedOpenFileIsFreed(mount, server, http);
             try (MountedDirectory other = MountedDirectory.start("other", directory, server)) {
-                bothFillOneDirectory(mount);
-                bothWriteToOneFile(mount);
-                aFileThatOthersMoveGetsWhatIsWritten(mount);
-                onlyOneCreatesAFile(mount);
-                aLockHoldsInBoth(mount);
+                verifyConcurrentCreates(mount);
+                verifyConcurrentAppends(mount);
+                verifyWritesFollowRemoteRename(mount);
+                verifyExclusiveCreate(mount);
+                verifyLockAcrossMounts(mount);
                 other.process().kill();
             }
             // The killed process has left a stale mount point.
@@ -85,7 +85,7 @@ class MountTest {
      * them. It closes one file and truncates it by path, and deletes the other, whose data is freed on close.
      */
     @Test
-    void aKilledMountComesBack(TestDirectory directory, TestDirectory data) throws Exception {
+    void killedMountRecovers(TestDirectory directory, TestDirectory data) throws Exception {
         Optional<String> missing = MountedDirectory.missing("perl");
         assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
         String[] kernel = System.getProperty("os.version").split("[^0-9]+");
@@ -104,23 +104,23 @@ class MountTest {
                     + " && exec 4<&- && perl -e 'truncate(\"../cut\", 4) or die' && rm ../lines && tail -n 1 ../inner/made");
             assertThat(output.lines()).containsExactly("cut", "inner", "lines", "9000", "new", "new");
             assertThat(new FilerTree(http, server.filer()).content("/work/cut")).as("committed without a later close").isEqualTo("1\n2\n");
-            Await.until("the deleted file's data is freed", Await.LONGEST,
+            Await.until("the deleted file's data is freed", Await.MAX_TIMEOUT,
                     () -> http.get(server.volume() + "/" + chunk).status() == 404);
             mount.run("cd .. && { umount -l mounted || fusermount3 -uz mounted; }");
-            Await.until("the replacement process exits", Await.LONGEST, () -> ProcessHandle.allProcesses()
+            Await.until("the replacement process exits", Await.MAX_TIMEOUT, () -> ProcessHandle.allProcesses()
                     .noneMatch(each -> each.info().commandLine().orElse("").contains(cache.toString())));
         }
     }
 
-    private static void theDataOfAFileThatWasDeletedOpenGoes(MountedDirectory mount, WeedServer server, HttpFiles http) throws Exception {
+    private static void verifyUnlinkedOpenFileIsFreed(MountedDirectory mount, WeedServer server, HttpFiles http) throws Exception {
         mount.run("seq 90000 > deleted");
         String chunk = http.get(server.filer() + "/deleted?metadata=true").json().path("chunks").path(0).path("file_id").asString();
         assertThat(mount.run("exec 3< deleted && rm deleted && tail -n 1 <&3").strip()).isEqualTo("90000");
-        Await.until("the file's data is freed", Await.LONGEST, () -> http.get(server.volume() + "/" + chunk).status() == 404);
+        Await.until("the file's data is freed", Await.MAX_TIMEOUT, () -> http.get(server.volume() + "/" + chunk).status() == 404);
     }
 
     /** Each mount is notified of the other's entries while it looks up and creates its own. */
-    private static void bothFillOneDirectory(MountedDirectory mount) throws Exception {
+    private static void verifyConcurrentCreates(MountedDirectory mount) throws Exception {
         mount.run("""
                 mkdir full
                 fill() { for i in $(seq 100); do echo $i > ../$1/full/$1$i; test -e ../$1/full/$2$i || continue; done; }
@@ -128,14 +128,14 @@ class MountTest {
         assertThat(mount.run("ls full").lines()).hasSize(200);
     }
 
-    private static void bothWriteToOneFile(MountedDirectory mount) throws Exception {
+    private static void verifyConcurrentAppends(MountedDirectory mount) throws Exception {
         mount.run("""
                 append() { for i in $(seq 20); do echo "$1 $i" >> ../$1/log; done; }
                 append mounted & append other & wait""");
         assertThat(mount.run("sort log | uniq").lines()).hasSize(40);
     }
 
-    private static void aFileThatOthersMoveGetsWhatIsWritten(MountedDirectory mount) throws Exception {
+    private static void verifyWritesFollowRemoteRename(MountedDirectory mount) throws Exception {
         String output = mount.run("""
                 for i in $(seq 10); do
                   exec 4>> moved; echo one >&4
@@ -152,7 +152,7 @@ class MountTest {
     }
 
     /** Each mount increments a counter, which loses updates if both hold the lock at the same time. */
-    private static void aLockHoldsInBoth(MountedDirectory mount) throws Exception {
+    private static void verifyLockAcrossMounts(MountedDirectory mount) throws Exception {
         mount.run("""
                 echo 0 > count
                 add() { for i in $(seq 10); do flock ../$1/count sh -c "echo \\$((\\$(cat ../$1/count) + 1)) > ../$1/count"; done; }
@@ -160,7 +160,7 @@ class MountTest {
         assertThat(mount.run("cat count").strip()).isEqualTo("20");
     }
 
-    private static void onlyOneCreatesAFile(MountedDirectory mount) throws Exception {
+    private static void verifyExclusiveCreate(MountedDirectory mount) throws Exception {
         String winners = mount.run("""
                 create() { for i in $(seq 10); do (set -C; echo "$1" > ../$1/first$i) 2>/dev/null && echo $i; done; true; }
                 create mounted & create other & wait""");

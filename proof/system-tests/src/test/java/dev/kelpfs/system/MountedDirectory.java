@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A filer mounted with {@code ./weed mount}, for use by real applications. */
 final class MountedDirectory implements AutoCloseable {
-    private static final int LIMIT_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     private final Path path;
     private final ManagedProcess process;
@@ -31,8 +31,8 @@ final class MountedDirectory implements AutoCloseable {
     static Optional<String> missing(String... programs) {
         if (!Files.isWritable(Path.of("/dev/fuse"))) return Optional.of("/dev/fuse");
         for (String program : programs) {
-            boolean isThere = Stream.of(System.getenv("PATH").split(":")).anyMatch(each -> Files.isExecutable(Path.of(each, program)));
-            if (!isThere) return Optional.of(program);
+            boolean isInstalled = Stream.of(System.getenv("PATH").split(":")).anyMatch(each -> Files.isExecutable(Path.of(each, program)));
+            if (!isInstalled) return Optional.of(program);
         }
         return Optional.empty();
     }
@@ -45,7 +45,7 @@ final class MountedDirectory implements AutoCloseable {
         // Simulate a single CPU, which quickly exposes deadlocks between threads.
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments).withEnvironment(
                 "KELP_JAVA_OPTS", "-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1"));
-        process.awaitLine(Pattern.compile("is mounted at"), Await.LONGEST);
+        process.awaitLine(Pattern.compile("is mounted at"), Await.MAX_TIMEOUT);
         return new MountedDirectory(path, process);
     }
 
@@ -66,11 +66,11 @@ final class MountedDirectory implements AutoCloseable {
         Process shell = new ProcessBuilder("sh", "-ec", line).directory(path.toFile()).redirectErrorStream(true).start();
         // A hung mount would block the test forever.
         Thread reading = Thread.currentThread();
-        boolean[] isLate = {false};
-        Thread limit = Thread.ofVirtual().start(() -> {
+        boolean[] timedOut = {false};
+        Thread watchdog = Thread.ofVirtual().start(() -> {
             try {
-                if (shell.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) return;
-                isLate[0] = true;
+                if (shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) return;
+                timedOut[0] = true;
                 process.close();
                 reading.interrupt();
             } catch (InterruptedException ended) {
@@ -79,15 +79,15 @@ final class MountedDirectory implements AutoCloseable {
         });
         String output = new String(shell.getInputStream().readAllBytes());
         int code = shell.waitFor();
-        limit.interrupt();
-        assertThat(isLate[0]).as(line + " took longer than " + LIMIT_SECONDS + " s").isFalse();
+        watchdog.interrupt();
+        assertThat(timedOut[0]).as(line + " took longer than " + TIMEOUT_SECONDS + " s").isFalse();
         assertThat(code).as(line + " printed " + output).isZero();
         return output;
     }
 
     /** Stops the mount gracefully, as an operator would. */
     void stop() throws InterruptedException {
-        assertThat(process.stop(Await.LONGEST)).isZero();
+        assertThat(process.stop(Await.MAX_TIMEOUT)).isZero();
     }
 
     @Override

@@ -45,12 +45,12 @@ class MovingGuideTest {
     private TestDirectory directory;
 
     @BeforeEach
-    void use(TestDirectory made) {
-        directory = made;
+    void setUp(TestDirectory testDirectory) {
+        directory = testDirectory;
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         servers.forEach(ManagedProcess::close);
         ports.forEach(PortPair::close);
         http.close();
@@ -58,7 +58,7 @@ class MovingGuideTest {
 
     /** Covers steps 1 and 2. */
     @Test
-    void aCopyIsCheckedAndAVolumeBackedUp() throws Exception {
+    void scrubsCopyAndBacksUpVolume() throws Exception {
         try (WeedServer server = new WeedServer(directory, http)) {
             new SeaweedFsData(server.data()).addVolume("plain/plain_12");
             server.start();
@@ -73,11 +73,11 @@ class MovingGuideTest {
 
     /** Covers steps 3 to 5 and the rollback. */
     @Test
-    void allServersAreReplacedAndSeaweedFsFindsItsDataAgain() throws Exception {
+    void replacesAllServersAndAllowsRollback() throws Exception {
         Path data = directory.resolve("data");
         SeaweedFsData old = new SeaweedFsData(data);
         for (String volume : List.of("plain/plain_12", "ttl/ttl_18", "vacuumed/vacuumed_23")) old.addVolume(volume);
-        old.addNames();
+        old.addFilerMetadata();
         List<String> masters = Stream.generate(this::address).limit(3).toList();
         for (PortPair port : ports) old.addMaster(port.http());
         String all = String.join(",", masters);
@@ -92,7 +92,7 @@ class MovingGuideTest {
             launch("master", master, arguments("master", "-ip=m1", "-ip=" + HOST, "/data", data.toString(), PAGE_MASTERS, all));
         }
         for (int i = 0; i < masters.size(); i++) awaitHealth(servers.get(1 + i), masters.get(i) + "/cluster/healthz");
-        EndedTool.awaitSuccess("cluster.check", () -> tryShell("echo cluster.check", all));
+        ToolResult.awaitSuccess("cluster.check", () -> tryShell("echo cluster.check", all));
         assertThat(http.get(masters.getFirst() + "/dir/status").text()).contains(SeaweedFsData.CLUSTER);
         assertThat(http.get(masters.getFirst() + "/cluster/status").json().path("MaxVolumeId").asInt())
                 .isGreaterThanOrEqualTo(SeaweedFsData.HIGHEST_VOLUME);
@@ -113,8 +113,8 @@ class MovingGuideTest {
             assertThat(new String(saved.readAllBytes(), StandardCharsets.ISO_8859_1))
                     .contains("one.bin", "two.bin", "new.txt", "dot.png", "kim.json");
         }
-        for (ManagedProcess server : servers.reversed()) assertThat(server.stop(WeedServer.STOP_LIMIT)).isZero();
-        old.requireAllIsThere();
+        for (ManagedProcess server : servers.reversed()) assertThat(server.stop(WeedServer.STOP_TIMEOUT)).isZero();
+        old.assertOriginalsIntact();
         assertThat(recordsOf("plain", data)).as("the new file, in any volume").contains("6e6577");
     }
 
@@ -161,7 +161,7 @@ class MovingGuideTest {
     }
 
     private void awaitHealth(ManagedProcess server, String url) throws InterruptedException {
-        server.awaitUntil(url + " is healthy", WeedServer.START_LIMIT, () -> http.get(url).status() == 200);
+        server.awaitUntil(url + " is healthy", WeedServer.START_TIMEOUT, () -> http.get(url).status() == 200);
     }
 
     /** Returns the arguments of a {@code ./weed …} command from the page. */
@@ -170,7 +170,7 @@ class MovingGuideTest {
     }
 
     private void run(List<String> arguments) throws Exception {
-        requireSuccess(EndedTool.run(directory, "", arguments.toArray(String[]::new)));
+        requireSuccess(ToolResult.run(directory, "", arguments.toArray(String[]::new)));
     }
 
     private void shell(String start, String masters, String... replacements) throws Exception {
@@ -178,14 +178,14 @@ class MovingGuideTest {
     }
 
     /** Runs an {@code echo … | ./weed shell …} line from the page. */
-    private EndedTool tryShell(String start, String masters, String... replacements)
+    private ToolResult tryShell(String start, String masters, String... replacements)
             throws IOException, InterruptedException {
         String[] line = GuideExamples.line(PAGE, start, replacements).split(" \\| ./weed ");
         String[] arguments = line[1].replaceFirst("-master=\\S+", "-master=" + masters).split(" ");
-        return EndedTool.run(directory, line[0].substring("echo ".length()).replace("\"", ""), arguments);
+        return ToolResult.run(directory, line[0].substring("echo ".length()).replace("\"", ""), arguments);
     }
 
-    private static void requireSuccess(EndedTool ended) {
-        assertThat(ended.code()).as(ended.toString()).isZero();
+    private static void requireSuccess(ToolResult result) {
+        assertThat(result.code()).as(result.toString()).isZero();
     }
 }

@@ -22,50 +22,50 @@ final class NetworkFaults {
     }
 
     /** Drops all packets between the leader and the other masters; connections stay open. */
-    void leaderAlone() throws Exception {
-        leaderCutOff(Flow.DROP);
+    void leaderIsolated() throws Exception {
+        partitionLeader(Flow.DROP);
     }
 
     /** Like {@link #leaderIsolated}, but the packets are delivered once the network heals. */
     void leaderStalled() throws Exception {
-        leaderCutOff(Flow.STALL);
+        partitionLeader(Flow.STALL);
     }
 
-    private void leaderCutOff(Flow flow) throws Exception {
+    private void partitionLeader(Flow flow) throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
-        cluster.between(leader, others, flow, flow);
+        cluster.setFlow(leader, others, flow, flow);
         try {
             cluster.awaitLeader(others);
-            doesNotAssign(leader);
-            stillFinds(leader);
+            assertCannotAssign(leader);
+            assertServesLookups(leader);
             history.expectMoreWrites("writes continue without " + leader);
         } finally {
             cluster.network().heal();
         }
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** Drops packets from the leader, but not packets to it. */
-    void leaderIsNotHeard() throws Exception {
+    void leaderOutboundDropped() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
-        cluster.between(leader, others, Flow.DROP, Flow.PASS);
-        anotherLeads(leader, others);
+        cluster.setFlow(leader, others, Flow.DROP, Flow.PASS);
+        awaitFailover(leader, others);
     }
 
     /** Drops packets to the leader, but not packets from it. */
-    void leaderDoesNotHear() throws Exception {
+    void leaderInboundDropped() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
-        cluster.between(leader, others, Flow.PASS, Flow.DROP);
-        anotherLeads(leader, others);
+        cluster.setFlow(leader, others, Flow.PASS, Flow.DROP);
+        awaitFailover(leader, others);
     }
 
     /**
      * Resets and refuses connections to the leader, as if its process had exited; its outbound connections stay open.
      */
-    void leaderIsRefused() throws Exception {
+    void leaderConnectionsRefused() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
         others.forEach(other -> cluster.network().refuse(other.number(), leader.number()));
@@ -74,67 +74,67 @@ final class NetworkFaults {
         } finally {
             cluster.network().heal();
         }
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
         history.expectMoreWrites("writes continue after the network heals");
     }
 
-    private void anotherLeads(Machine leader, List<Machine> others) throws Exception {
+    private void awaitFailover(Machine leader, List<Machine> others) throws Exception {
         try {
             Machine next = cluster.awaitLeader(others);
-            Await.until(leader + " steps down", SpreadCluster.LIMIT, () ->
+            Await.until(leader + " steps down", SpreadCluster.TIMEOUT, () ->
                     cluster.status(leader).map(status -> !status.path("IsLeader").asBoolean(false)).orElse(false));
             history.expectMoreWrites("writes continue under leader " + next);
         } finally {
             cluster.network().heal();
         }
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** Isolates a follower: the others continue, and it still serves lookups. */
-    void followerAlone() throws Exception {
+    void followerIsolated() throws Exception {
         Machine leader = cluster.awaitLeader();
-        Machine alone = cluster.others(leader).getFirst();
-        cluster.between(alone, cluster.others(alone), Flow.DROP, Flow.DROP);
+        Machine isolated = cluster.others(leader).getFirst();
+        cluster.setFlow(isolated, cluster.others(isolated), Flow.DROP, Flow.DROP);
         try {
-            history.expectMoreWrites("writes continue without " + alone);
-            stillFinds(alone);
-            doesNotAssign(alone);
+            history.expectMoreWrites("writes continue without " + isolated);
+            assertServesLookups(isolated);
+            assertCannotAssign(isolated);
         } finally {
             cluster.network().heal();
         }
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** Isolates all masters from each other: none may assign, and all still serve lookups. */
-    void allAlone() throws Exception {
+    void allIsolated() throws Exception {
         Machine leader = cluster.awaitLeader();
         List<Machine> others = cluster.others(leader);
-        cluster.between(leader, others, Flow.DROP, Flow.DROP);
-        cluster.between(others.getFirst(), List.of(others.getLast()), Flow.DROP, Flow.DROP);
+        cluster.setFlow(leader, others, Flow.DROP, Flow.DROP);
+        cluster.setFlow(others.getFirst(), List.of(others.getLast()), Flow.DROP, Flow.DROP);
         try {
             for (Machine master : cluster.masters()) {
                 // The leader may assign until its lease expires.
-                Await.until(master + " stops assigning", SpreadCluster.LIMIT, () ->
+                Await.until(master + " stops assigning", SpreadCluster.TIMEOUT, () ->
                         http.get(master.address() + "/dir/assign").status() == 503);
-                doesNotAssign(master);
-                stillFinds(master);
+                assertCannotAssign(master);
+                assertServesLookups(master);
             }
         } finally {
             cluster.network().heal();
         }
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
         history.expectMoreWrites("the masters reconnect");
     }
 
-    private void doesNotAssign(Machine master) throws Exception {
-        FullResponse answer = http.get(master.address() + "/dir/assign");
-        assertThat(answer.status()).as("%s is isolated: %s", master, answer).isEqualTo(503);
-        assertThat(answer.header("Retry-After")).isNotEmpty();
-        assertThat(answer.json().path("error").asString("")).contains("lead");
+    private void assertCannotAssign(Machine master) throws Exception {
+        FullResponse response = http.get(master.address() + "/dir/assign");
+        assertThat(response.status()).as("%s is isolated: %s", master, response).isEqualTo(503);
+        assertThat(response.header("Retry-After")).isNotEmpty();
+        assertThat(response.json().path("error").asString("")).contains("lead");
     }
 
-    private void stillFinds(Machine master) throws Exception {
-        FullResponse answer = http.get(master.address() + "/dir/lookup?volumeId=" + history.someVolume());
-        assertThat(answer.status()).as("volume lookup on isolated master %s: %s", master, answer).isEqualTo(200);
+    private void assertServesLookups(Machine master) throws Exception {
+        FullResponse response = http.get(master.address() + "/dir/lookup?volumeId=" + history.someVolume());
+        assertThat(response.status()).as("volume lookup on isolated master %s: %s", master, response).isEqualTo(200);
     }
 }

@@ -60,7 +60,7 @@ final class OperatedCluster implements AutoCloseable {
             arguments.addAll(List.of(flags));
             ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments));
             process = started;
-            started.awaitUntil(name + " is registered", VolumeCluster.LIMIT, () ->
+            started.awaitUntil(name + " is registered", VolumeCluster.TIMEOUT, () ->
                     http.get(master() + "/dir/status").text().contains(address()));
         }
 
@@ -70,7 +70,7 @@ final class OperatedCluster implements AutoCloseable {
 
         /** Stops the server gracefully, as an operator would. */
         void stop() throws InterruptedException {
-            if (process != null) process.stop(VolumeCluster.LIMIT);
+            if (process != null) process.stop(VolumeCluster.TIMEOUT);
         }
 
         /** Changes the server's address, effective from its next start. */
@@ -108,7 +108,7 @@ final class OperatedCluster implements AutoCloseable {
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
                 "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"), "-volumeSizeLimitMB=64")));
         master = started;
-        started.awaitUntil("the master is healthy", VolumeCluster.LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        started.awaitUntil("the master is healthy", VolumeCluster.TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
     }
 
     void killMaster() throws InterruptedException {
@@ -120,7 +120,7 @@ final class OperatedCluster implements AutoCloseable {
                 "filer", "-ip=" + HOST, "-port=" + filerPorts.http(), "-defaultStoreDir=" + directory.resolve("names"),
                 "-master=" + master())));
         filer = started;
-        started.awaitUntil("the filer is healthy", VolumeCluster.LIMIT, () -> http.get(filer() + "/healthz").status() == 200);
+        started.awaitUntil("the filer is healthy", VolumeCluster.TIMEOUT, () -> http.get(filer() + "/healthz").status() == 200);
     }
 
     void killFiler() throws InterruptedException {
@@ -128,8 +128,8 @@ final class OperatedCluster implements AutoCloseable {
     }
 
     /** Runs shell commands, which may acquire the admin lock. */
-    EndedTool shell(String commands) throws IOException, InterruptedException {
-        return EndedTool.run(directory, commands, "shell", "-master=" + master());
+    ToolResult shell(String commands) throws IOException, InterruptedException {
+        return ToolResult.run(directory, commands, "shell", "-master=" + master());
     }
 
     /** Returns a path for data that is taken out of the cluster. */

@@ -49,11 +49,11 @@ class OperationsTest {
     private int number;
 
     @Test
-    void everyFileIsThereOrNamed(TestDirectory directory) throws Exception {
+    void everyFileIsReadableOrReportedMissing(TestDirectory directory) throws Exception {
         Seed seed = INCIDENTS == 0 ? SHORT : Seed.announced("OperationsTest");
         SplittableRandom random = seed.random();
         try (http; OperatedCluster cluster = new OperatedCluster(directory, http, 3);
-                FilerClient names = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(cluster.filer())))) {
+                FilerClient filer = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(cluster.filer())))) {
             Incidents incidents = new Incidents(cluster, seed.derive(1).random());
             write(cluster, random);
             List<Incident> deck = new ArrayList<>();
@@ -68,29 +68,29 @@ class OperationsTest {
                         write(cluster, sizes);
                         return null;
                     });
-                    incidents.happen(incident);
+                    incidents.inject(incident);
                     writing.get();
                 }
                 write(cluster, random);
                 delete(cluster, random);
-                check(cluster, names, what);
+                check(cluster, filer, what);
             }
-            incidents.returnDisk();
-            check(cluster, names, "final check of seed " + seed);
-            Await.until("no volumes are missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
+            incidents.remountDisk();
+            check(cluster, filer, "final check of seed " + seed);
+            Await.until("no volumes are missing", Await.MAX_TIMEOUT, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
         }
     }
 
     /** Stores files, retrying each until it succeeds. */
     private void write(OperatedCluster cluster, SplittableRandom random) throws InterruptedException {
         for (int i = 0; i < FILES; i++) {
-            boolean hasCopies = random.nextBoolean();
-            String path = (hasCopies ? "/two/" : "/one/") + number++;
+            boolean isReplicated = random.nextBoolean();
+            String path = (isReplicated ? "/two/" : "/one/") + number++;
             int bytes = random.nextInt(1, MAX_BYTES);
-            String target = cluster.filer() + path + (hasCopies ? "?replication=001" : "");
-            Await.until(path + " is stored", Await.LONGEST, () -> {
-                FullResponse answer = http.send(http.request(target).PUT(BodyPublishers.ofByteArray(content(path, bytes))));
-                if (answer.status() != 201) throw new IOException(answer.toString());
+            String target = cluster.filer() + path + (isReplicated ? "?replication=001" : "");
+            Await.until(path + " is stored", Await.MAX_TIMEOUT, () -> {
+                FullResponse response = http.send(http.request(target).PUT(BodyPublishers.ofByteArray(content(path, bytes))));
+                if (response.status() != 201) throw new IOException(response.toString());
                 return true;
             });
             files.put(path, bytes);
@@ -104,20 +104,20 @@ class OperationsTest {
     private void delete(OperatedCluster cluster, SplittableRandom random) throws Exception {
         for (int i = 0; i < FILES / 3; i++) {
             String path = List.copyOf(files.keySet()).get(random.nextInt(files.size()));
-            Await.until(path + " is deleted", Await.LONGEST, () -> http.delete(cluster.filer() + path).status() == 204);
+            Await.until(path + " is deleted", Await.MAX_TIMEOUT, () -> http.delete(cluster.filer() + path).status() == 204);
             files.remove(path);
             deleted.add(path);
         }
     }
 
-    private void check(OperatedCluster cluster, FilerClient names, String what) throws Exception {
+    private void check(OperatedCluster cluster, FilerClient filer, String what) throws Exception {
         TreeSet<String> left = new TreeSet<>(files.keySet());
-        Await.until(what + ": every file is readable, or cluster.check reports its volume", Await.LONGEST, () -> {
+        Await.until(what + ": every file is readable, or cluster.check reports its volume", Await.MAX_TIMEOUT, () -> {
             left.removeIf(path -> isReadable(cluster, path));
             if (left.isEmpty()) return true;
-            String said = cluster.shell("cluster.check").out();
+            String report = cluster.shell("cluster.check").out();
             for (String path : left) {
-                if (!isNamed(names, path, said)) throw new IOException(left.size() + " files are missing, including " + path + ": " + said);
+                if (!isReported(filer, path, report)) throw new IOException(left.size() + " files are missing, including " + path + ": " + report);
             }
             return true;
         });
@@ -126,9 +126,9 @@ class OperationsTest {
 
     private boolean isReadable(OperatedCluster cluster, String path) {
         try {
-            FullResponse answer = http.get(cluster.filer() + path);
-            if (answer.status() != 200) return false;
-            assertThat(answer.body()).as(path).isEqualTo(content(path, files.get(path)));
+            FullResponse response = http.get(cluster.filer() + path);
+            if (response.status() != 200) return false;
+            assertThat(response.body()).as(path).isEqualTo(content(path, files.get(path)));
             return true;
         } catch (IOException failed) {
             return false;
@@ -137,10 +137,10 @@ class OperationsTest {
         }
     }
 
-    private static boolean isNamed(FilerClient names, String path, String said) throws IOException {
-        for (FileChunk chunk : names.find(path).orElseThrow(() -> new IOException("no entry for " + path)).getChunksList()) {
+    private static boolean isReported(FilerClient filer, String path, String report) throws IOException {
+        for (FileChunk chunk : filer.find(path).orElseThrow(() -> new IOException("no entry for " + path)).getChunksList()) {
             String volume = ChunkIds.of(chunk).orElseThrow().volume().toString();
-            if (Pattern.compile("has been missing volumes? [^\n]*\\b" + volume + "\\b").matcher(said).find()) return true;
+            if (Pattern.compile("has been missing volumes? [^\n]*\\b" + volume + "\\b").matcher(report).find()) return true;
         }
         return false;
     }

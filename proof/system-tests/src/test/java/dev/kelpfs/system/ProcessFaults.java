@@ -23,19 +23,19 @@ final class ProcessFaults {
     }
 
     void leaderKilled() throws Exception {
-        killed(cluster.awaitLeader());
+        killAndRestart(cluster.awaitLeader());
     }
 
     void followerKilled() throws Exception {
         List<Machine> followers = cluster.others(cluster.awaitLeader());
-        killed(followers.get(random.nextInt(followers.size())));
+        killAndRestart(followers.get(random.nextInt(followers.size())));
     }
 
-    private void killed(Machine master) throws Exception {
+    private void killAndRestart(Machine master) throws Exception {
         master.kill();
         history.expectMoreWrites("writes continue without " + master);
         cluster.startMaster(master);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** The server's volumes are unavailable in the meantime, so writes go to other volumes. */
@@ -44,7 +44,7 @@ final class ProcessFaults {
         server.kill();
         history.expectMoreWrites("writes continue without " + server);
         cluster.startVolumeServer(server);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
         history.expectMoreWrites("writes continue after " + server + " restarts");
     }
 
@@ -58,11 +58,11 @@ final class ProcessFaults {
                 history.expectMoreWrites("a new leader serves writes while " + leader + " is paused");
             } while (System.nanoTime() - since < PAUSE_NANOS);
         } finally {
-            leader.goOn();
+            leader.resume();
         }
-        Await.until(leader + " steps down", SpreadCluster.LIMIT, () ->
+        Await.until(leader + " steps down", SpreadCluster.TIMEOUT, () ->
                 cluster.status(leader).map(status -> !status.path("IsLeader").asBoolean(false)).orElse(false));
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** Restarts all masters one at a time, the leader last. */
@@ -71,22 +71,22 @@ final class ProcessFaults {
         List<Machine> order = new ArrayList<>(cluster.others(leader));
         order.add(leader);
         for (Machine master : order) {
-            master.askToStop();
+            master.requestStop();
             assertThat(master.awaitExit()).as("exit code of %s", master).isZero();
             history.expectMoreWrites("writes continue while " + master + " restarts");
             cluster.startMaster(master);
-            cluster.awaitWhole();
+            cluster.awaitHealthy();
         }
     }
 
     /** Stops all processes at the same time, then restarts them. */
     void allRestarted() throws Exception {
         List<Machine> all = all();
-        all.forEach(Machine::askToStop);
+        all.forEach(Machine::requestStop);
         for (Machine machine : all) assertThat(machine.awaitExit()).as("exit code of %s", machine).isZero();
         cluster.startAll();
         history.expectMoreWrites("the cluster recovers");
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     /** Kills all processes at the same time, then restarts them. */
@@ -94,7 +94,7 @@ final class ProcessFaults {
         for (Machine machine : all()) machine.kill();
         cluster.startAll();
         history.expectMoreWrites("the cluster recovers");
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     private List<Machine> all() {

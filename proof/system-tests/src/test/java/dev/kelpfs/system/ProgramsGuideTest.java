@@ -34,10 +34,10 @@ class ProgramsGuideTest {
     private static TestDirectory directory;
 
     @BeforeAll
-    static void start(TestDirectory made) throws InterruptedException {
-        directory = made;
+    static void start(TestDirectory testDirectory) throws InterruptedException {
+        directory = testDirectory;
         http = new HttpFiles();
-        server = new WeedServer(made, http, "-volume.max=60").start();
+        server = new WeedServer(testDirectory, http, "-volume.max=60").start();
     }
 
     @AfterAll
@@ -51,13 +51,13 @@ class ProgramsGuideTest {
     }
 
     @Test
-    void theJavaProgramRuns() throws Exception {
+    void javaProgramRuns() throws Exception {
         String program = blocks("docs/programs.md", "java").getFirst();
         assertThat(java("Hello", program)).matches("(?s)\\d+,[0-9a-f]+ holds hello\\R");
     }
 
     @Test
-    void theJavaExamplesRun() throws Exception {
+    void javaExamplesRun() throws Exception {
         List<String> examples = blocks("docs/programs.md", "java");
         assertThat(examples).hasSizeGreaterThan(4);
         StringBuilder calls = new StringBuilder();
@@ -76,7 +76,7 @@ class ProgramsGuideTest {
     }
 
     @Test
-    void theExampleOfTheFirstStepsRuns() throws Exception {
+    void firstStepsExampleRuns() throws Exception {
         String example = blocks("docs/first-steps.md", "java").getFirst();
         Files.writeString(directory.resolve("holiday.jpg"), "a holiday");
         String program = IMPORTS + "public class FirstSteps {\npublic static void main(String[] args) throws Exception {\n" + example
@@ -85,7 +85,7 @@ class ProgramsGuideTest {
     }
 
     @Test
-    void theShellExamplesRun() throws Exception {
+    void shellExamplesRun() throws Exception {
         assumeThat(installed("curl")).as("curl is not installed").isTrue();
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Path weed = Files.writeString(bin.resolve("weed"), "#!/bin/sh\nexec '" + GuideExamples.ROOT.resolve("weed") + "' \"$@\"\n");
@@ -97,7 +97,7 @@ class ProgramsGuideTest {
     }
 
     @Test
-    void thePythonExampleRuns() throws Exception {
+    void pythonExampleRuns() throws Exception {
         assumeThat(installed("python3")).as("python3 is not installed").isTrue();
         Path script = directory.resolve("example.py");
         Files.writeString(script, String.join("\n", blocks("docs/programs.md", "python")));

@@ -92,7 +92,7 @@ interface ProtocolClient extends AutoCloseable {
                     .endpointOverride(URI.create("http://" + address))
                     .region(Region.US_EAST_1)
                     .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secretKey)))
-                    .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Await.LONGEST))
+                    .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Await.MAX_TIMEOUT))
                     .build();
             return new S3(client, bucket);
         }
@@ -174,9 +174,9 @@ interface ProtocolClient extends AutoCloseable {
             ssh.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
             ssh.start();
             try {
-                ClientSession session = ssh.connect(user, host, port).verify(Await.LONGEST).getSession();
+                ClientSession session = ssh.connect(user, host, port).verify(Await.MAX_TIMEOUT).getSession();
                 session.addPasswordIdentity(password);
-                session.auth().verify(Await.LONGEST);
+                session.auth().verify(Await.MAX_TIMEOUT);
                 return new Sftp(ssh, SftpClientFactory.instance().createSftpClient(session), directory);
             } catch (IOException | RuntimeException e) {
                 ssh.stop();

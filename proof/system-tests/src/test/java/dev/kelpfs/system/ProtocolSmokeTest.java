@@ -49,7 +49,7 @@ class ProtocolSmokeTest {
     /** Spans three chunks of 1 MiB, the last one partially. */
     private static final byte[] LARGE_CONTENT = randomAscii(1, 2_500_000);
 
-    private static final HttpFiles HTTP = new HttpFiles(Await.LONGEST);
+    private static final HttpFiles HTTP = new HttpFiles(Await.MAX_TIMEOUT);
     private static final PortPair S3_PORT = PortPair.reserve();
     private static final PortPair WEBDAV_PORT = PortPair.reserve();
     private static final PortPair SFTP_PORT = PortPair.reserve();
@@ -79,7 +79,7 @@ class ProtocolSmokeTest {
                 "-sftp", "-sftp.port=" + SFTP_PORT.http());
         server.withFiler().start();
         for (PortPair port : List.of(S3_PORT, WEBDAV_PORT, SFTP_PORT)) {
-            server.process().awaitUntil("port " + port.http() + " accepts connections", Await.LONGEST, () -> {
+            server.process().awaitUntil("port " + port.http() + " accepts connections", Await.MAX_TIMEOUT, () -> {
                 try (Socket socket = new Socket(HOST, port.http())) {
                     return socket.isConnected();
                 }
@@ -123,7 +123,7 @@ class ProtocolSmokeTest {
     @Test
     void blobHttpWritesReadsLooksUpAndDeletes() throws Exception {
         byte[] content = new Seed(100).bytes(100_000);
-        HttpFiles.Place assigned = HTTP.assign(server.master());
+        HttpFiles.Assignment assigned = HTTP.assign(server.master());
         String url = assigned.url() + "/" + assigned.id();
 
         assertThat(HTTP.postForm(url, "blob", "application/octet-stream", content).status()).isEqualTo(201);
@@ -207,8 +207,8 @@ class ProtocolSmokeTest {
 
     /** Runs the commands in one {@code weed shell} process and returns its standard output. */
     private static String shell(String... commands) throws Exception {
-        EndedTool shell =
-                EndedTool.run(directory, String.join("\n", commands), "shell", "-master=" + server.master(), "-filer=" + server.filer());
+        ToolResult shell =
+                ToolResult.run(directory, String.join("\n", commands), "shell", "-master=" + server.master(), "-filer=" + server.filer());
         assertThat(shell.code()).as("exit code; stderr: %s", shell.err()).isZero();
         return shell.out();
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 /** Sends raw bytes, for testing invalid requests. */
 final class RawHttp implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_ANSWER_BYTES = 64 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     private final Socket socket;
 
@@ -37,7 +37,7 @@ final class RawHttp implements AutoCloseable {
     }
 
     /** Returns whether there is unread response data. */
-    boolean isAnswered() throws IOException {
+    boolean hasResponse() throws IOException {
         return socket.getInputStream().available() > 0;
     }
 
@@ -45,7 +45,7 @@ final class RawHttp implements AutoCloseable {
     String statusLine() throws IOException {
         InputStream in = socket.getInputStream();
         StringBuilder line = new StringBuilder();
-        while (line.length() < MAX_ANSWER_BYTES) {
+        while (line.length() < MAX_RESPONSE_BYTES) {
             int b = in.read();
             if (b < 0 || b == '\n') return line.toString().trim();
             line.append((char) b);

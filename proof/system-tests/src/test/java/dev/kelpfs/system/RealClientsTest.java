@@ -55,24 +55,24 @@ class RealClientsTest {
     }
 
     @TestFactory
-    Stream<DynamicContainer> everyClientFindsWhatItExpects() {
+    Stream<DynamicContainer> everyClientWorks() {
         return Stream.of(new CurlClient(), new WgetClient(), new JdkHttpClient(), new ApacheHttpClient(), new RequestsClient(),
                 new BrowserClient()).map(client -> dynamicContainer(client.name(), tests(client)));
     }
 
     private static Stream<DynamicNode> tests(RealClient client) {
-        Optional<String> why = isTriedElsewhere(client)
+        Optional<String> skipReason = isOptIn(client)
                 ? Optional.of("runs only in system-tests/real-clients") : client.missing();
-        if (why.isPresent()) {
+        if (skipReason.isPresent()) {
             return Stream.of(dynamicTest("is available", () -> {
-                ROWS.add(String.format(ROW, client.name(), "(nothing)", "skipped: " + why.get()));
-                assumeTrue(false, client.name() + " is skipped: " + why.get());
+                ROWS.add(String.format(ROW, client.name(), "(nothing)", "skipped: " + skipReason.get()));
+                assumeTrue(false, client.name() + " is skipped: " + skipReason.get());
             }));
         }
         return client.trials().stream().map(trial -> dynamicTest(trial.what(), () -> attempt(client, trial)));
     }
 
-    private static boolean isTriedElsewhere(RealClient client) {
+    private static boolean isOptIn(RealClient client) {
         return !ALL && (client instanceof BrowserClient || client instanceof RequestsClient);
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * for one path.
  */
 final class Receiver implements AutoCloseable {
-    static final String UNBEARABLE = "/told/unbearable";
+    static final String POISON_PATH = "/told/unbearable";
     private static final Pattern KEY = Pattern.compile("\"key\":\"([^\"]*)\"");
 
     private final HttpServer server;
@@ -31,7 +31,7 @@ final class Receiver implements AutoCloseable {
         server.createContext("/", exchange -> {
             Matcher key = KEY.matcher(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             String path = key.find() ? key.group(1) : "";
-            int status = path.equals(UNBEARABLE) ? 500 : requests.incrementAndGet() % 3 == 0 ? 503 : 200;
+            int status = path.equals(POISON_PATH) ? 500 : requests.incrementAndGet() % 3 == 0 ? 503 : 200;
             if (status == 200) keys.add(path);
             exchange.sendResponseHeaders(status, -1);
             exchange.close();
@@ -40,11 +40,11 @@ final class Receiver implements AutoCloseable {
     }
 
     /** Writes the webhook configuration for a server that will be started in this directory. */
-    void tellIn(TestDirectory directory) throws IOException {
-        tell(directory, server.getAddress().getPort());
+    void configureWebhook(TestDirectory directory) throws IOException {
+        writeWebhookConfig(directory, server.getAddress().getPort());
     }
 
-    static void tell(TestDirectory directory, int port) throws IOException {
+    static void writeWebhookConfig(TestDirectory directory, int port) throws IOException {
         Files.writeString(directory.resolve("notification.toml"), """
                 [notification.webhook]
                 enabled = true
@@ -53,7 +53,7 @@ final class Receiver implements AutoCloseable {
     }
 
     void awaitAll(String... paths) throws InterruptedException {
-        Await.until("all changes are received", Await.LONGEST, () -> keys.containsAll(Set.of(paths)));
+        Await.until("all changes are received", Await.MAX_TIMEOUT, () -> keys.containsAll(Set.of(paths)));
     }
 
     @Override

@@ -22,27 +22,27 @@ class RepairTest {
     private static final int FILES = 60;
 
     private final HttpFiles http = new HttpFiles();
-    private final Map<HttpFiles.Place, byte[]> files = new HashMap<>();
+    private final Map<HttpFiles.Assignment, byte[]> files = new HashMap<>();
     private TestDirectory directory;
     private VolumeCluster cluster;
 
     @BeforeEach
-    void start(TestDirectory place) throws Exception {
-        directory = place;
-        cluster = new VolumeCluster(place, http);
+    void start(TestDirectory testDirectory) throws Exception {
+        directory = testDirectory;
+        cluster = new VolumeCluster(testDirectory, http);
         cluster.startMaster("-defaultReplication=001", "-repairAfter=0");
         for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
-        HttpFiles.Place first = http.assign(cluster.master());
+        HttpFiles.Assignment first = http.assign(cluster.master());
         // A new cluster briefly has only one volume.
-        Await.until("several volumes exist", VolumeCluster.LIMIT,
+        Await.until("several volumes exist", VolumeCluster.TIMEOUT,
                 () -> !http.assign(cluster.master()).id().volume().equals(first.id().volume()));
         Seed seed = new Seed(20);
         for (int i = 0; i < FILES; i++) {
-            HttpFiles.Place file = http.assign(cluster.master());
+            HttpFiles.Assignment file = http.assign(cluster.master());
             byte[] content = seed.bytes(100 + 997 * i);
             // If the first attempt reached one of the replicas, the retry finds the file unchanged there and returns
             // 204.
-            Await.until("a file is stored", VolumeCluster.LIMIT,
+            Await.until("a file is stored", VolumeCluster.TIMEOUT,
                     () -> http.post(file.url() + "/" + file.id(), "a/b", content).status() / 100 == 2);
             files.put(file, content);
         }
@@ -55,17 +55,17 @@ class RepairTest {
     }
 
     @Test
-    void copiesOfADeadServerAreRestoredAndShownEqual() throws Exception {
+    void restoresAndVerifiesReplicasOfDeadServer() throws Exception {
         VolumeCluster.Server dead = cluster.at(holders().first());
         dead.process().kill();
-        Await.until("the master drops the dead server", VolumeCluster.LIMIT, () -> !holders().contains(dead.address()));
-        EndedTool plan = shell("volume.fix.replication");
+        Await.until("the master drops the dead server", VolumeCluster.TIMEOUT, () -> !holders().contains(dead.address()));
+        ToolResult plan = shell("volume.fix.replication");
         assertThat(plan.code()).as(plan.err()).isZero();
         assertThat(plan.out()).contains("has 1 of 2 replicas").contains("use -apply to execute them");
-        EndedTool applied = shell("lock; volume.fix.replication -apply; unlock");
+        ToolResult applied = shell("lock; volume.fix.replication -apply; unlock");
         assertThat(applied.code()).as(applied.err()).isZero();
         assertThat(applied.out()).contains(" is in sync on ");
-        everyFileHasTwoEqualCopies();
+        assertEveryFileHasTwoIdenticalReplicas();
         assertThat(holders()).doesNotContain(dead.address());
     }
 
@@ -73,8 +73,8 @@ class RepairTest {
         return VolumeFileRecords.live(cluster.at(server).data(), volume);
     }
 
-    private EndedTool shell(String line) throws IOException, InterruptedException {
-        return EndedTool.run(directory, line, "shell", "-master=" + cluster.master());
+    private ToolResult shell(String line) throws IOException, InterruptedException {
+        return ToolResult.run(directory, line, "shell", "-master=" + cluster.master());
     }
 
     private TreeSet<String> holders() throws IOException, InterruptedException {
@@ -89,19 +89,19 @@ class RepairTest {
         return volumes;
     }
 
-    private void everyFileHasTwoEqualCopies() throws Exception {
+    private void assertEveryFileHasTwoIdenticalReplicas() throws Exception {
         assertThat(volumes()).hasSizeGreaterThan(1);
         for (String volume : volumes()) {
-            Await.until("volume " + volume + " has two replicas", VolumeCluster.LIMIT, () -> cluster.locations(volume).size() == 2);
-            List<String> copies = cluster.locations(volume);
-            Await.until("both replicas of volume " + volume + " are identical", VolumeCluster.LIMIT,
-                    () -> records(copies.get(0), volume).equals(records(copies.get(1), volume)));
+            Await.until("volume " + volume + " has two replicas", VolumeCluster.TIMEOUT, () -> cluster.locations(volume).size() == 2);
+            List<String> replicas = cluster.locations(volume);
+            Await.until("both replicas of volume " + volume + " are identical", VolumeCluster.TIMEOUT,
+                    () -> records(replicas.get(0), volume).equals(records(replicas.get(1), volume)));
         }
-        for (Map.Entry<HttpFiles.Place, byte[]> file : files.entrySet()) {
+        for (Map.Entry<HttpFiles.Assignment, byte[]> file : files.entrySet()) {
             for (String server : cluster.locations(file.getKey().id().volume())) {
-                FullResponse answer = http.get(server + "/" + file.getKey().id() + "?proxied=true");
-                assertThat(answer.status()).as("%s on %s", file.getKey().id(), server).isEqualTo(200);
-                assertThat(answer.body()).isEqualTo(file.getValue());
+                FullResponse response = http.get(server + "/" + file.getKey().id() + "?proxied=true");
+                assertThat(response.status()).as("%s on %s", file.getKey().id(), server).isEqualTo(200);
+                assertThat(response.body()).isEqualTo(file.getValue());
             }
         }
     }

@@ -28,13 +28,13 @@ class RepairUnderLoadTest {
     private static final int CHANGES = 200;
 
     @Test
-    void copiesAreRestoredAndLaterSurplusOnesRemoved(TestDirectory directory) throws Exception {
+    void restoresReplicasAndRemovesSurplus(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles(); VolumeCluster cluster = new VolumeCluster(directory, http)) {
             cluster.startMaster("-repairAfter=2s");
             for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
             cluster.startServer("four", "r2");
             // A new cluster briefly has only one volume, which is not on every server.
-            HttpFiles.Place place = Await.value("a file id is assigned", VolumeCluster.LIMIT, () -> cluster.tryAssign("001"));
+            HttpFiles.Assignment place = Await.value("a file id is assigned", VolumeCluster.TIMEOUT, () -> cluster.tryAssign("001"));
             VolumeCluster.Server dead = cluster.at(place.url());
             ReplicatedLoad load = new ReplicatedLoad(cluster, http, List.of("001", "010"));
             load.start(CLIENTS, Seed.announced("repair under load"));
@@ -43,26 +43,26 @@ class RepairUnderLoadTest {
             awaitMore(load);
             load.finish();
             assertThat(load.errors()).isEmpty();
-            awaitTwoEqualCopies(cluster, load, Set.of(dead.address()));
-            everyFileIsOnBoth(http, cluster, load);
+            awaitTwoIdenticalReplicas(cluster, load, Set.of(dead.address()));
+            assertEveryFileIsOnBothReplicas(http, cluster, load);
 
             dead.start();
             for (String volume : volumes(load)) {
-                Await.until("the server keeps volume " + volume + " only if it holds one of the two replicas", VolumeCluster.LIMIT, () -> {
+                Await.until("the server keeps volume " + volume + " only if it holds one of the two replicas", VolumeCluster.TIMEOUT, () -> {
                     List<String> servers = cluster.locations(volume);
                     return servers.size() == 2
                             && servers.contains(dead.address()) == Files.exists(dead.data().resolve(volume + ".dat"));
                 });
             }
-            awaitTwoEqualCopies(cluster, load, Set.of());
-            everyFileIsOnBoth(http, cluster, load);
+            awaitTwoIdenticalReplicas(cluster, load, Set.of());
+            assertEveryFileIsOnBothReplicas(http, cluster, load);
             assertThat(http.get(cluster.master() + "/").text()).contains("Replicated volumes").contains(" in sync");
         }
     }
 
     private static void awaitMore(ReplicatedLoad load) throws InterruptedException {
         long before = load.acknowledged();
-        Await.until(CHANGES + " more changes are acknowledged", VolumeCluster.LIMIT,
+        Await.until(CHANGES + " more changes are acknowledged", VolumeCluster.TIMEOUT,
                 () -> load.acknowledged() >= before + CHANGES || !load.errors().isEmpty());
     }
 
@@ -75,9 +75,9 @@ class RepairUnderLoadTest {
      *
      * @param without servers that must not hold any of them
      */
-    private static void awaitTwoEqualCopies(VolumeCluster cluster, ReplicatedLoad load, Set<String> without) throws InterruptedException {
+    private static void awaitTwoIdenticalReplicas(VolumeCluster cluster, ReplicatedLoad load, Set<String> without) throws InterruptedException {
         for (String volume : volumes(load)) {
-            Await.until("volume " + volume + " has two identical replicas", VolumeCluster.LIMIT, () -> {
+            Await.until("volume " + volume + " has two identical replicas", VolumeCluster.TIMEOUT, () -> {
                 List<String> servers = cluster.locations(volume);
                 return servers.size() == 2 && servers.stream().noneMatch(without::contains)
                         && VolumeFileRecords.live(cluster.at(servers.get(0)).data(), volume)
@@ -86,13 +86,13 @@ class RepairUnderLoadTest {
         }
     }
 
-    private static void everyFileIsOnBoth(HttpFiles http, VolumeCluster cluster, ReplicatedLoad load) throws Exception {
-        for (Map.Entry<HttpFiles.Place, Optional<byte[]>> file : load.contents().entrySet()) {
+    private static void assertEveryFileIsOnBothReplicas(HttpFiles http, VolumeCluster cluster, ReplicatedLoad load) throws Exception {
+        for (Map.Entry<HttpFiles.Assignment, Optional<byte[]>> file : load.contents().entrySet()) {
             for (String server : cluster.locations(file.getKey().id().volume())) {
-                FullResponse answer = http.get(server + "/" + file.getKey().id() + "?proxied=true");
+                FullResponse response = http.get(server + "/" + file.getKey().id() + "?proxied=true");
                 String what = file.getKey().id() + " on " + server;
-                assertThat(answer.status()).as(what).isEqualTo(file.getValue().isPresent() ? 200 : 404);
-                if (file.getValue().isPresent()) assertThat(answer.body()).as(what).isEqualTo(file.getValue().get());
+                assertThat(response.status()).as(what).isEqualTo(file.getValue().isPresent() ? 200 : 404);
+                if (file.getValue().isPresent()) assertThat(response.body()).as(what).isEqualTo(file.getValue().get());
             }
         }
     }

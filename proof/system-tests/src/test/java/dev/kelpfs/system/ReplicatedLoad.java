@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * acknowledged.
  */
 final class ReplicatedLoad {
-    private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int MAX_TRIES = 600;
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(100);
+    private static final int MAX_ATTEMPTS = 600;
 
     private final VolumeCluster cluster;
     private final HttpFiles http;
@@ -29,7 +29,7 @@ final class ReplicatedLoad {
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
-    private final Map<HttpFiles.Place, Optional<byte[]>> contents = new ConcurrentHashMap<>();
+    private final Map<HttpFiles.Assignment, Optional<byte[]>> contents = new ConcurrentHashMap<>();
 
     ReplicatedLoad(VolumeCluster cluster, HttpFiles http, List<String> replications) {
         this.cluster = cluster;
@@ -58,7 +58,7 @@ final class ReplicatedLoad {
     }
 
     /** Returns the expected content of all files, which is empty for deleted ones. Call this after {@link #finish}. */
-    Map<HttpFiles.Place, Optional<byte[]>> contents() {
+    Map<HttpFiles.Assignment, Optional<byte[]>> contents() {
         return contents;
     }
 
@@ -68,7 +68,7 @@ final class ReplicatedLoad {
     }
 
     private void work(SplittableRandom random) {
-        List<HttpFiles.Place> own = new ArrayList<>();
+        List<HttpFiles.Assignment> own = new ArrayList<>();
         try {
             while (!stopping.get() && errors.isEmpty()) step(random, own);
         } catch (IOException | RuntimeException failed) {
@@ -78,23 +78,23 @@ final class ReplicatedLoad {
         }
     }
 
-    private void step(SplittableRandom random, List<HttpFiles.Place> own) throws IOException, InterruptedException {
+    private void step(SplittableRandom random, List<HttpFiles.Assignment> own) throws IOException, InterruptedException {
         int dice = random.nextInt(10);
         if (dice < 8 || own.isEmpty()) {
-            Optional<HttpFiles.Place> place = tryAssign(random);
+            Optional<HttpFiles.Assignment> place = tryAssign(random);
             if (place.isEmpty()) {
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_BACKOFF);
                 return;
             }
             store(place.get(), random);
             own.add(place.get());
             return;
         }
-        HttpFiles.Place place = own.get(random.nextInt(own.size()));
+        HttpFiles.Assignment place = own.get(random.nextInt(own.size()));
         if (dice == 8) {
             store(place, random);
         } else {
-            untilDone(place, "delete", url -> {
+            retryUntilAcknowledged(place, "delete", url -> {
                 int status = http.delete(url).status();
                 return status == 202 || status == 404;
             });
@@ -104,19 +104,19 @@ final class ReplicatedLoad {
     }
 
     /** While a server is down, the master may report too few servers for the replication. */
-    private Optional<HttpFiles.Place> tryAssign(SplittableRandom random) throws InterruptedException {
+    private Optional<HttpFiles.Assignment> tryAssign(SplittableRandom random) throws InterruptedException {
         try {
             return cluster.tryAssign(replications.get(random.nextInt(replications.size())));
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             failures.incrementAndGet();
             return Optional.empty();
         }
     }
 
-    private void store(HttpFiles.Place place, SplittableRandom random) throws IOException, InterruptedException {
+    private void store(HttpFiles.Assignment place, SplittableRandom random) throws IOException, InterruptedException {
         int length = random.nextInt(20) == 0 ? random.nextInt(1, 300_000) : random.nextInt(1, 5_000);
         byte[] content = new Seed(random.nextLong()).bytes(length);
-        untilDone(place, "store", url -> {
+        retryUntilAcknowledged(place, "store", url -> {
             int status = http.post(url, "application/octet-stream", content).status();
             return status == 201 || status == 204;
         });
@@ -124,16 +124,16 @@ final class ReplicatedLoad {
     }
 
     @FunctionalInterface
-    private interface Try {
-        boolean at(String url) throws IOException, InterruptedException;
+    private interface Attempt {
+        boolean succeedsAt(String url) throws IOException, InterruptedException;
     }
 
-    private void untilDone(HttpFiles.Place place, String what, Try attempt) throws InterruptedException, IOException {
+    private void retryUntilAcknowledged(HttpFiles.Assignment place, String what, Attempt attempt) throws InterruptedException, IOException {
         List<String> servers = new ArrayList<>(List.of(place.url()));
-        for (int i = 0; i < MAX_TRIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             String server = servers.get(i % servers.size());
             try {
-                if (attempt.at(server + "/" + place.id())) {
+                if (attempt.succeedsAt(server + "/" + place.id())) {
                     acknowledged.incrementAndGet();
                     return;
                 }
@@ -141,7 +141,7 @@ final class ReplicatedLoad {
                 // The server was killed and will be restarted.
             }
             failures.incrementAndGet();
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_BACKOFF);
             List<String> known = cluster.locations(place.id().volume());
             if (!known.isEmpty()) servers = known;
         }

@@ -40,50 +40,50 @@ class ReplicationTest {
         DIRECTORY.close();
     }
 
-    private static HttpFiles.Place assign(String replication) throws InterruptedException {
-        return Await.value("a file id is assigned for replication " + replication, VolumeCluster.LIMIT, () -> CLUSTER.tryAssign(replication));
+    private static HttpFiles.Assignment assign(String replication) throws InterruptedException {
+        return Await.value("a file id is assigned for replication " + replication, VolumeCluster.TIMEOUT, () -> CLUSTER.tryAssign(replication));
     }
 
-    private static List<String> copies(HttpFiles.Place place) throws InterruptedException {
-        return Await.value("both replicas of volume " + place.id().volume() + " are registered", VolumeCluster.LIMIT, () -> {
+    private static List<String> replicas(HttpFiles.Assignment place) throws InterruptedException {
+        return Await.value("both replicas of volume " + place.id().volume() + " are registered", VolumeCluster.TIMEOUT, () -> {
             List<String> urls = CLUSTER.locations(place.id().volume());
             return urls.size() == 2 ? Optional.of(urls) : Optional.empty();
         });
     }
 
     /** Reads a file from one server only, without forwarding. */
-    private static FullResponse local(String server, HttpFiles.Place place) throws IOException, InterruptedException {
+    private static FullResponse local(String server, HttpFiles.Assignment place) throws IOException, InterruptedException {
         return HTTP.get(server + "/" + place.id() + "?proxied=true");
     }
 
     @Test
-    void copiesArePlacedByTheirReplication() throws Exception {
-        assertThat(copies(assign("001"))).containsExactlyInAnyOrder(left.address(), middle.address());
-        assertThat(copies(assign("010"))).contains(right.address());
-        assertThat(copies(assign("010"))).containsAnyOf(left.address(), middle.address());
+    void placesReplicasByReplicationSetting() throws Exception {
+        assertThat(replicas(assign("001"))).containsExactlyInAnyOrder(left.address(), middle.address());
+        assertThat(replicas(assign("010"))).contains(right.address());
+        assertThat(replicas(assign("010"))).containsAnyOf(left.address(), middle.address());
     }
 
     @Test
-    void copiesAreEqualAfterAServerWasKilledUnderLoad() throws Exception {
+    void replicasMatchAfterKillUnderLoad() throws Exception {
         ReplicatedLoad load = new ReplicatedLoad(CLUSTER, HTTP, List.of("001", "010"));
         load.start(CLIENTS, Seed.announced("replicated load"));
         awaitMore(load, 300);
         middle.process().kill();
-        Await.until("writes fail because a replica is down", VolumeCluster.LIMIT, () -> load.failures() > 5 || !load.errors().isEmpty());
+        Await.until("writes fail because a replica is down", VolumeCluster.TIMEOUT, () -> load.failures() > 5 || !load.errors().isEmpty());
         middle.start();
         awaitMore(load, 300);
         load.finish();
 
         assertThat(load.errors()).isEmpty();
         Map<String, List<String>> volumes = new TreeMap<>();
-        for (Map.Entry<HttpFiles.Place, Optional<byte[]>> file : load.contents().entrySet()) {
-            HttpFiles.Place place = file.getKey();
-            List<String> servers = copies(place);
+        for (Map.Entry<HttpFiles.Assignment, Optional<byte[]>> file : load.contents().entrySet()) {
+            HttpFiles.Assignment place = file.getKey();
+            List<String> servers = replicas(place);
             volumes.put(place.id().volume().toString(), servers);
             for (String server : servers) {
-                FullResponse answer = local(server, place);
-                assertThat(answer.status()).as("%s on %s", place.id(), server).isEqualTo(file.getValue().isPresent() ? 200 : 404);
-                if (file.getValue().isPresent()) assertThat(answer.body()).isEqualTo(file.getValue().get());
+                FullResponse response = local(server, place);
+                assertThat(response.status()).as("%s on %s", place.id(), server).isEqualTo(file.getValue().isPresent() ? 200 : 404);
+                if (file.getValue().isPresent()) assertThat(response.body()).isEqualTo(file.getValue().get());
             }
         }
         assertThat(volumes).as("volumes written to").hasSizeGreaterThan(1);
@@ -96,27 +96,27 @@ class ReplicationTest {
 
     private static void awaitMore(ReplicatedLoad load, int changes) throws InterruptedException {
         long before = load.acknowledged();
-        Await.until("more changes are acknowledged", VolumeCluster.LIMIT,
+        Await.until("more changes are acknowledged", VolumeCluster.TIMEOUT,
                 () -> load.acknowledged() >= before + changes || !load.errors().isEmpty());
     }
 
     @Test
-    void differentCopiesAreMadeEqual() throws Exception {
-        HttpFiles.Place onlyLeft = assign("001");
-        HttpFiles.Place onlyMiddle = Await.value("another id in the same volume", VolumeCluster.LIMIT, () ->
+    void reconcilesDivergedReplicas() throws Exception {
+        HttpFiles.Assignment onlyLeft = assign("001");
+        HttpFiles.Assignment onlyMiddle = Await.value("another id in the same volume", VolumeCluster.TIMEOUT, () ->
                 CLUSTER.tryAssign("001").filter(other -> other.id().volume().equals(onlyLeft.id().volume())));
-        copies(onlyLeft);
+        replicas(onlyLeft);
         byte[] content = new Seed(4).bytes(5_000);
         // Stores the file on one server only.
         assertThat(HTTP.post(left.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", content).status()).isEqualTo(201);
         assertThat(HTTP.post(middle.address() + "/" + onlyMiddle.id() + "?type=replicate", "a/b", content).status()).isEqualTo(201);
 
         String check = "volume.check.disk -volumeId=" + onlyLeft.id().volume();
-        assertThat(EndedTool.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ").isEqualTo(1);
-        EndedTool mended = EndedTool.run(
+        assertThat(ToolResult.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ").isEqualTo(1);
+        ToolResult repaired = ToolResult.run(
                 DIRECTORY, "lock; cluster.status; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
-        assertThat(mended.code()).as(mended.err()).isZero();
-        assertThat(mended.out()).contains("held by");
+        assertThat(repaired.code()).as(repaired.err()).isZero();
+        assertThat(repaired.out()).contains("held by");
         for (VolumeCluster.Server server : List.of(left, middle)) {
             assertThat(local(server.address(), onlyLeft).body()).isEqualTo(content);
             assertThat(local(server.address(), onlyMiddle).body()).isEqualTo(content);
@@ -125,52 +125,52 @@ class ReplicationTest {
         // Overwrites the file with data of the same length, on one server only.
         byte[] later = new Seed(6).bytes(content.length);
         assertThat(HTTP.post(middle.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", later).status()).isEqualTo(201);
-        assertThat(EndedTool.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ again").isEqualTo(1);
-        mended = EndedTool.run(DIRECTORY, "lock; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
-        assertThat(mended.code()).as(mended.err()).isZero();
+        assertThat(ToolResult.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ again").isEqualTo(1);
+        repaired = ToolResult.run(DIRECTORY, "lock; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
+        assertThat(repaired.code()).as(repaired.err()).isZero();
         assertThat(local(left.address(), onlyLeft).body()).isEqualTo(later);
     }
 
     @Test
-    void aHangingReplicaIsNamedInTheError() throws Exception {
+    void errorIdentifiesHungReplica() throws Exception {
         byte[] small = new Seed(1).bytes(3_000);
         byte[] large = new Seed(2).bytes(3 << 20);
-        HttpFiles.Place first = assign("001");
-        HttpFiles.Place second = assign("001");
+        HttpFiles.Assignment first = assign("001");
+        HttpFiles.Assignment second = assign("001");
         String server = left.address();
-        copies(first);
-        copies(second);
+        replicas(first);
+        replicas(second);
         assertThat(HTTP.post(server + "/" + first.id(), "a/b", small).status()).isEqualTo(201);
         middle.hang();
         try {
-            FullResponse answer = HTTP.post(server + "/" + second.id(), "a/b", small);
-            assertThat(answer.status()).isEqualTo(500);
-            assertThat(answer.text()).contains(middle.address());
+            FullResponse response = HTTP.post(server + "/" + second.id(), "a/b", small);
+            assertThat(response.status()).isEqualTo(500);
+            assertThat(response.text()).contains(middle.address());
             assertThat(HTTP.post(server + "/" + second.id(), "a/b", large).status()).as("large write").isEqualTo(500);
             assertThat(HTTP.get(server + "/" + first.id()).body()).as("reads continue").isEqualTo(small);
             assertThat(HTTP.delete(server + "/" + first.id()).status()).as("delete").isEqualTo(500);
         } finally {
-            middle.goOn();
+            middle.resume();
         }
-        Await.until("the retried write succeeds", VolumeCluster.LIMIT,
+        Await.until("the retried write succeeds", VolumeCluster.TIMEOUT,
                 () -> HTTP.post(server + "/" + second.id(), "a/b", large).status() / 100 == 2);
-        Await.until("the retried delete succeeds", VolumeCluster.LIMIT, () -> {
+        Await.until("the retried delete succeeds", VolumeCluster.TIMEOUT, () -> {
             int status = HTTP.delete(server + "/" + first.id()).status();
             return status == 202 || status == 404;
         });
-        for (VolumeCluster.Server copy : List.of(left, middle)) {
-            assertThat(local(copy.address(), second).body()).isEqualTo(large);
-            assertThat(local(copy.address(), first).status()).isEqualTo(404);
+        for (VolumeCluster.Server replica : List.of(left, middle)) {
+            assertThat(local(replica.address(), second).body()).isEqualTo(large);
+            assertThat(local(replica.address(), first).status()).isEqualTo(404);
         }
     }
 
     @Test
     void replicatedWritesContinueWithoutAMaster() throws Exception {
         byte[] content = new Seed(3).bytes(10_000);
-        HttpFiles.Place known = assign("010");
-        HttpFiles.Place place = Await.value("another id in the same volume", VolumeCluster.LIMIT, () ->
+        HttpFiles.Assignment known = assign("010");
+        HttpFiles.Assignment place = Await.value("another id in the same volume", VolumeCluster.TIMEOUT, () ->
                 CLUSTER.tryAssign("010").filter(other -> other.id().volume().equals(known.id().volume())));
-        List<String> servers = copies(known);
+        List<String> servers = replicas(known);
         assertThat(HTTP.post(servers.get(0) + "/" + known.id(), "a/b", content).status()).isEqualTo(201);
         CLUSTER.masterProcess().kill();
         try {
@@ -184,6 +184,6 @@ class ReplicationTest {
         } finally {
             CLUSTER.startMaster();
         }
-        Await.until("the master assigns again", VolumeCluster.LIMIT, () -> CLUSTER.tryAssign("010").isPresent());
+        Await.until("the master assigns again", VolumeCluster.TIMEOUT, () -> CLUSTER.tryAssign("010").isPresent());
     }
 }

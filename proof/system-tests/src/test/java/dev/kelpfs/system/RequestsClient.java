@@ -49,7 +49,7 @@ final class RequestsClient implements RealClient {
         try (var source = RequestsClient.class.getResourceAsStream(SCRIPT)) {
             script = site.write(SCRIPT, source == null ? new byte[0] : source.readAllBytes());
         }
-        site.run(python().orElseThrow(), script.toString(), trial, site.place(), site.master(), site.file(500_000).toString());
+        site.run(python().orElseThrow(), script.toString(), trial, site.newFileUrl(), site.master(), site.file(500_000).toString());
     }
 
     /** Returns the first Python interpreter that has the library. */

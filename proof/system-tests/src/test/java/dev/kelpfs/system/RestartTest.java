@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class RestartTest {
     @Test
-    void aStopUnderLoadLosesNothing(TestDirectory directory) throws Exception {
+    void stopUnderLoadLosesNothing(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("RestartTest");
         Ledger ledger = new Ledger();
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http)) {
@@ -25,7 +25,7 @@ class RestartTest {
             Await.until("some changes are acknowledged", Duration.ofSeconds(60),
                     () -> load.acknowledged() >= 200 || !load.errors().isEmpty());
             load.expectFailures();
-            assertThat(server.process().stop(WeedServer.STOP_LIMIT)).as("exit code").isZero();
+            assertThat(server.process().stop(WeedServer.STOP_TIMEOUT)).as("exit code").isZero();
             load.awaitEnd();
             assertThat(load.errors()).isEmpty();
             server.start();
@@ -34,9 +34,9 @@ class RestartTest {
     }
 
     @Test
-    void aPausedServerContinues(TestDirectory directory) throws Exception {
+    void pausedServerResumes(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http).start()) {
-            HttpFiles.Place place = http.assign(server.master());
+            HttpFiles.Assignment place = http.assign(server.master());
             byte[] content = new Seed(1).bytes(5000);
             assertThat(http.post(place.url() + "/" + place.id(), "application/octet-stream", content).status()).isEqualTo(201);
             server.process().signal(Signal.STOP);

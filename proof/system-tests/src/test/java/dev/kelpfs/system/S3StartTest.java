@@ -42,7 +42,7 @@ class S3StartTest {
 
     /** Also checks that events are retained until the receiver accepts them, even if the server is killed. */
     @Test
-    void thePrintedKeyWorks(TestDirectory directory) throws Exception {
+    void printedKeyWorks(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles(); PortPair filer = PortPair.reserve(); PortPair s3 = PortPair.reserve();
                 EventReceiver receiver = new EventReceiver();
                 WeedServer server = new WeedServer(directory, http, "-s3", "-filer.port=" + filer.http(), "-s3.port=" + s3.http())) {
@@ -55,14 +55,14 @@ class S3StartTest {
                 client.putBucketNotificationConfiguration(request -> request.bucket("first-bucket").notificationConfiguration(rules ->
                         rules.queueConfigurations(QueueConfiguration.builder().queueArn(target)
                                 .eventsWithStrings("s3:ObjectCreated:*", "s3:ObjectRemoved:*").build())));
-                receiver.awaitRefusal();
+                receiver.awaitRejection();
                 for (int bytes = 1; bytes <= 20; bytes++) {
                     String content = "x".repeat(bytes);
                     client.putObject(request -> request.bucket("first-bucket").key("again"), RequestBody.fromString(content));
                 }
             }
             server.process().kill();
-            receiver.takeEvents();
+            receiver.startAccepting();
             server.start();
 
             assertThat(printed(server.process(), KEY_ID)).as("the key is unchanged").isEqualTo(id);
@@ -77,21 +77,21 @@ class S3StartTest {
 
     /** Runs the first command from {@code docs/failover.md}, with all three servers on this machine. */
     @Test
-    void threeServersHaveTheSameBucketsAndOutliveOneOfThem(TestDirectory directory) throws Exception {
+    void threeServersShareBucketsAndSurviveOneFailure(TestDirectory directory) throws Exception {
         List<PortPair> ports = new ArrayList<>();
         for (int i = 0; i < SERVERS * PORTS.size(); i++) ports.add(PortPair.reserve());
         List<ManagedProcess> servers = new ArrayList<>();
         try {
             for (int i = 0; i < SERVERS; i++) servers.add(startOneOfThree(directory, ports, i));
             for (ManagedProcess server : servers) printed(server, ENDPOINT);
-            Await.until("all servers agree on one key", Await.LONGEST, () -> servers.stream().map(S3StartTest::lastKey).distinct().count() == 1);
+            Await.until("all servers agree on one key", Await.MAX_TIMEOUT, () -> servers.stream().map(S3StartTest::lastKey).distinct().count() == 1);
             String id = lastKey(servers.getFirst());
             try (S3Client client = client(servers.getFirst(), printed(servers.getFirst(), ENDPOINT))) {
                 client.createBucket(request -> request.bucket("first-bucket"));
                 client.putObject(request -> request.bucket("first-bucket").key("notes/monday.txt"), RequestBody.fromString("rain at noon"));
             }
             try (S3Client client = client(servers.getLast(), printed(servers.getLast(), ENDPOINT))) {
-                Await.until("the object is visible on the other servers", Await.LONGEST, () -> keys(client).equals(List.of("notes/monday.txt")));
+                Await.until("the object is visible on the other servers", Await.MAX_TIMEOUT, () -> keys(client).equals(List.of("notes/monday.txt")));
                 servers.getFirst().kill();
                 assertThat(text(client, "notes/monday.txt")).isEqualTo("rain at noon");
                 client.putObject(request -> request.bucket("first-bucket").key("notes/tuesday.txt"), RequestBody.fromString("sun"));
@@ -131,7 +131,7 @@ class S3StartTest {
      * from the program files.
      */
     @Test
-    void oneCommandStartsEverythingAndAnotherGatewayServesTheSame(TestDirectory directory) throws Exception {
+    void miniStartsEverythingAndSecondGatewayServesSameData(TestDirectory directory) throws Exception {
         try (PortPair master = PortPair.reserve(); PortPair volume = PortPair.reserve(); PortPair filer = PortPair.reserve();
                 PortPair s3 = PortPair.reserve(); PortPair second = PortPair.reserve();
                 ManagedProcess mini = ManagedProcess.start(ProcessPlan.of("mini", installed(directory), List.of(
@@ -144,7 +144,7 @@ class S3StartTest {
                 client.putObject(request -> request.bucket("photos").key("k"), RequestBody.fromString("content"));
             }
             assertThat(directory.resolve("kelp/data/m" + master.http())).isDirectory();
-            mini.awaitLine(Pattern.compile("data +" + directory.resolve("kelp/data")), WeedServer.START_LIMIT);
+            mini.awaitLine(Pattern.compile("data +" + directory.resolve("kelp/data")), WeedServer.START_TIMEOUT);
             try (ManagedProcess gateway = ManagedProcess.start(WeedLauncher.plan("s3", directory.path(), List.of(
                     "s3", "-ip=127.0.0.1", "-port=" + second.http(), "-filer=127.0.0.1:" + filer.http())))) {
                 assertThat(printed(gateway, KEY_ID)).isEqualTo(id);
@@ -165,7 +165,7 @@ class S3StartTest {
 
     private static void run(ProcessPlan plan) throws InterruptedException {
         try (ManagedProcess process = ManagedProcess.start(plan)) {
-            assertThat(process.awaitExit(WeedServer.START_LIMIT)).as(process.log().tail()).isZero();
+            assertThat(process.awaitExit(WeedServer.START_TIMEOUT)).as(process.log().tail()).isZero();
         }
     }
 
@@ -201,7 +201,7 @@ class S3StartTest {
     /** Returns the value that the server's output assigns to a variable. */
     private static String printed(ManagedProcess server, String variable) throws InterruptedException {
         Pattern assignment = Pattern.compile(variable + "=(\\S+)");
-        Matcher found = assignment.matcher(server.awaitLine(assignment, WeedServer.START_LIMIT));
+        Matcher found = assignment.matcher(server.awaitLine(assignment, WeedServer.START_TIMEOUT));
         assertThat(found.find()).isTrue();
         return found.group(1);
     }

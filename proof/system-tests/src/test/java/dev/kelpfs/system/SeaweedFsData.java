@@ -21,7 +21,7 @@ final class SeaweedFsData {
     static final int HIGHEST_VOLUME = 30;
 
     private final Path directory;
-    private final Map<Path, byte[]> left = new HashMap<>();
+    private final Map<Path, byte[]> originals = new HashMap<>();
 
     SeaweedFsData(Path directory) {
         this.directory = directory;
@@ -38,7 +38,7 @@ final class SeaweedFsData {
     }
 
     /** Adds the metadata of a filer whose files are stored in {@code plain_12}. */
-    void addNames() throws IOException {
+    void addFilerMetadata() throws IOException {
         for (int part = 0; part < 8; part++) {
             for (String file : new String[] {"CURRENT", "MANIFEST-000000", "000001.log"}) {
                 String name = "filerldb2/0" + part + "/" + file;
@@ -52,13 +52,13 @@ final class SeaweedFsData {
         Files.createDirectories(file.getParent());
         try (InputStream in = Seed.class.getResourceAsStream("/fixtures/" + fixture)) {
             byte[] content = Objects.requireNonNull(in, fixture).readAllBytes();
-            left.put(Files.write(file, content), content);
+            originals.put(Files.write(file, content), content);
         }
     }
 
     /** Checks that SeaweedFS could still use the directory: the only changes are new files and appends to volumes. */
-    void requireAllIsThere() throws IOException {
-        for (Map.Entry<Path, byte[]> file : left.entrySet()) {
+    void assertOriginalsIntact() throws IOException {
+        for (Map.Entry<Path, byte[]> file : originals.entrySet()) {
             byte[] now = Files.readAllBytes(file.getKey());
             boolean grows = file.getKey().toString().matches(".*\\.(dat|idx)");
             assertThat(grows ? Arrays.copyOf(now, file.getValue().length) : now).as(file.getKey().toString()).isEqualTo(file.getValue());

@@ -35,12 +35,12 @@ class SeveralFilersKillTest {
         ManagedProcess filer = ManagedProcess.start(WeedLauncher.plan("filer-" + number, directory.path(), List.of(
                 "filer", "-ip=" + HOST, "-master=" + master, "-port=" + ports.http(), "-filerGroup=main",
                 "-defaultStoreDir=" + directory.resolve("names-" + number))));
-        filer.awaitUntil("the filer is healthy", WeedServer.START_LIMIT, () -> http.get(HOST + ":" + ports.http() + "/healthz").status() == 200);
+        filer.awaitUntil("the filer is healthy", WeedServer.START_TIMEOUT, () -> http.get(HOST + ":" + ports.http() + "/healthz").status() == 200);
         return filer;
     }
 
     @Test
-    void filersAreEqualAfterOneWasKilledAndOnePaused(TestDirectory directory) throws Exception {
+    void filersConvergeAfterKillAndPause(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("SeveralFilersKillTest");
         List<PortPair> ports = new ArrayList<>();
         List<ManagedProcess> filers = new ArrayList<>();
@@ -58,22 +58,22 @@ class SeveralFilersKillTest {
             List<Future<?>> running = new ArrayList<>();
             for (FilerUser user : users) {
                 running.add(threads.submit(() -> {
-                    for (int i = 0; i < OPERATIONS && user.operates(); i++) done.incrementAndGet();
+                    for (int i = 0; i < OPERATIONS && user.performOperation(); i++) done.incrementAndGet();
                     return null;
                 }));
             }
-            Await.until("some operations complete", Await.LONGEST, () -> done.get() > OPERATIONS / 3);
+            Await.until("some operations complete", Await.MAX_TIMEOUT, () -> done.get() > OPERATIONS / 3);
             filers.get(2).signal(Signal.STOP);
-            Await.until("more operations complete", Await.LONGEST, () -> done.get() > OPERATIONS);
+            Await.until("more operations complete", Await.MAX_TIMEOUT, () -> done.get() > OPERATIONS);
             filers.get(1).kill();
             running.get(0).get();
             filers.get(2).signal(Signal.CONT);
             for (Future<?> each : running) each.get();
             filers.set(1, start(directory, http, server.master(), 1, ports.get(1)));
 
-            for (FilerUser user : users) user.findsItsFiles();
-            Await.until("all filers are in sync", Await.LONGEST, () ->
-                    EndedTool.run(directory, "cluster.filers -compare=/", "shell", "-filerGroup=main", "-master=" + server.master())
+            for (FilerUser user : users) user.verifyFiles();
+            Await.until("all filers are in sync", Await.MAX_TIMEOUT, () ->
+                    ToolResult.run(directory, "cluster.filers -compare=/", "shell", "-filerGroup=main", "-master=" + server.master())
                             .code() == 0);
             for (int i = 0; i < FILERS; i++) {
                 String home = "/user-" + i;

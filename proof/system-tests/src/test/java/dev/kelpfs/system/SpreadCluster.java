@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * others on new machines. Not thread-safe, except for {@link #masterAddresses}.
  */
 final class SpreadCluster implements AutoCloseable {
-    static final Duration LIMIT = Await.LONGEST;
+    static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final int MASTERS = 3;
     private static final int VOLUME_SERVERS = 3;
     /** Limits how many masters can be replaced. */
@@ -35,7 +35,7 @@ final class SpreadCluster implements AutoCloseable {
     private final List<Machine> masters = new CopyOnWriteArrayList<>();
     private final List<Machine> volumeServers = new ArrayList<>();
     private final String firstMaster;
-    private int machinesMade;
+    private int machineCount;
 
     SpreadCluster(TestDirectory directory, HttpFiles http) throws IOException {
         this.directory = directory;
@@ -47,8 +47,8 @@ final class SpreadCluster implements AutoCloseable {
     }
 
     private Machine newMachine() throws IOException {
-        machinesMade++;
-        return new Machine(directory, network, machinesMade);
+        machineCount++;
+        return new Machine(directory, network, machineCount);
     }
 
     void startAll() {
@@ -113,7 +113,7 @@ final class SpreadCluster implements AutoCloseable {
     }
 
     /** Sets the packet flow between masters in each direction. */
-    void between(Machine one, List<Machine> others, Flow toOthers, Flow toOne) {
+    void setFlow(Machine one, List<Machine> others, Flow toOthers, Flow toOne) {
         for (Machine other : others) {
             network.send(one.number(), other.number(), toOthers);
             network.send(other.number(), one.number(), toOne);
@@ -121,9 +121,9 @@ final class SpreadCluster implements AutoCloseable {
     }
 
     /** Waits until one of the given masters reports itself as leader. */
-    Machine awaitLeader(List<Machine> of) throws InterruptedException {
-        return Await.value("one of " + of + " becomes leader", LIMIT, () -> {
-            for (Machine master : of) {
+    Machine awaitLeader(List<Machine> candidates) throws InterruptedException {
+        return Await.value("one of " + candidates + " becomes leader", TIMEOUT, () -> {
+            for (Machine master : candidates) {
                 if (status(master).map(status -> status.path("IsLeader").asBoolean(false)).orElse(false)) return Optional.of(master);
             }
             return Optional.empty();
@@ -138,14 +138,14 @@ final class SpreadCluster implements AutoCloseable {
     Optional<JsonNode> status(Machine master) throws InterruptedException {
         try {
             return Optional.of(http.get(master.address() + "/cluster/status").json());
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             return Optional.empty();
         }
     }
 
     /** Waits until this master has joined the cluster and knows the leader. */
     void awaitMember(Machine master) throws InterruptedException {
-        Await.until(master + " has joined the cluster", LIMIT, () -> status(master).map(status ->
+        Await.until(master + " has joined the cluster", TIMEOUT, () -> status(master).map(status ->
                 !status.path("Leader").asString("").isEmpty() && status.path("WaitsFor").asString("").isEmpty()).orElse(false));
     }
 
@@ -153,15 +153,15 @@ final class SpreadCluster implements AutoCloseable {
      * Waits until the cluster is healthy: all masters report the same leader, and all volume servers are connected to
      * it.
      */
-    void awaitWhole() throws InterruptedException {
+    void awaitHealthy() throws InterruptedException {
         for (Machine master : masters) awaitMember(master);
-        Await.until("all masters report the same leader", LIMIT, () -> {
+        Await.until("all masters report the same leader", TIMEOUT, () -> {
             List<String> named = new ArrayList<>();
             for (Machine master : masters) named.add(status(master).map(status -> status.path("Leader").asString("")).orElse(""));
             return named.stream().distinct().count() == 1;
         });
         for (Machine master : masters) {
-            Await.until(master + " lists all volume servers as connected", LIMIT, () -> {
+            Await.until(master + " lists all volume servers as connected", TIMEOUT, () -> {
                 String page = http.get(master.address() + "/").text();
                 return volumeServers.stream().allMatch(server -> page.contains(server.address())) && !NOT_CONNECTED.matcher(page).find();
             });
@@ -169,8 +169,8 @@ final class SpreadCluster implements AutoCloseable {
     }
 
     /** Runs a shell command from outside the simulated machines. */
-    EndedTool shell(String line) throws IOException, InterruptedException {
-        return EndedTool.run(directory, line, Map.of("KELP_JAVA_OPTS", network.javaOptionOutside()),
+    ToolResult shell(String line) throws IOException, InterruptedException {
+        return ToolResult.run(directory, line, Map.of("KELP_JAVA_OPTS", network.javaOptionOutside()),
                 "shell", "-master=" + addresses(masters));
     }
 

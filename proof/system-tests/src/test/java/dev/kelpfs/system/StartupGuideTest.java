@@ -31,7 +31,7 @@ class StartupGuideTest {
     private static final Pattern CHANGED = Pattern.compile("9333|8080|8888|/var/lib/kelp");
 
     @Test
-    void theUnitsStartAClusterThatStoresFiles(TestDirectory directory) throws Exception {
+    void unitsStartWorkingCluster(TestDirectory directory) throws Exception {
         List<String> lines = COMMAND.matcher(Files.readString(PAGE)).results().map((MatchResult line) -> line.group(1)).toList();
         assertThat(lines).extracting(line -> line.split(" ")[0]).containsExactly("master", "volume", "filer");
         Deque<ManagedProcess> servers = new ArrayDeque<>();
@@ -49,11 +49,11 @@ class StartupGuideTest {
                 servers.push(ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(here.split(" ")))));
             }
             String address = "localhost:" + filer.http();
-            servers.element().awaitUntil("the filer is healthy", WeedServer.START_LIMIT,
+            servers.element().awaitUntil("the filer is healthy", WeedServer.START_TIMEOUT,
                     () -> files.get(address + "/healthz").status() == 200);
             URI file = URI.create("http://" + address + "/started/by/units");
             HttpRequest put = HttpRequest.newBuilder(file).PUT(BodyPublishers.ofString("hello")).build();
-            servers.element().awaitUntil("a file is stored", WeedServer.START_LIMIT,
+            servers.element().awaitUntil("a file is stored", WeedServer.START_TIMEOUT,
                     () -> http.send(put, BodyHandlers.discarding()).statusCode() == 201);
             assertThat(http.send(HttpRequest.newBuilder(file).build(), BodyHandlers.ofString()).body()).isEqualTo("hello");
         } finally {

@@ -31,11 +31,11 @@ class SyncSoakTest {
     private static final int KILLS = Integer.getInteger("kelp.sync.kills", 5);
     private static final int DIRECTORIES = 20;
     private static final int FILES = 25;
-    /** Maximum wait for both sides to converge, in multiples of {@link Await#LONGEST}. */
-    private static final int MOST_WAITS = 10;
+    /** Maximum wait for both sides to converge, in multiples of {@link Await#MAX_TIMEOUT}. */
+    private static final int MAX_WAITS = 10;
 
     @Test
-    void bothClustersAreEqualAfterwards(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void clustersConverge(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
         Seed seed = Seed.announced("SyncSoakTest");
         try (HttpFiles http = new HttpFiles(); WeedServer a = new WeedServer(first, http).withFiler();
                 WeedServer b = new WeedServer(second, http).withFiler(); ExecutorService threads = Executors.newFixedThreadPool(2)) {
@@ -52,7 +52,7 @@ class SyncSoakTest {
                 try (ManagedProcess sync = ManagedProcess.start(WeedLauncher.plan("sync-" + kill, directory.path(), command))) {
                     int wanted = Math.min(CHANGES, (int) ((long) CHANGES * kill / KILLS));
                     if (kill == (KILLS + 1) / 2) pause(b, sync, doneByA);
-                    sync.awaitUntil(wanted + " changes are made", Await.LONGEST,
+                    sync.awaitUntil(wanted + " changes are made", Await.MAX_TIMEOUT,
                             () -> done.get() >= wanted || changesOfA.isDone() && changesOfB.isDone());
                     sync.kill();
                 }
@@ -60,23 +60,23 @@ class SyncSoakTest {
             changesOfA.get();
             changesOfB.get();
             try (ManagedProcess sync = ManagedProcess.start(WeedLauncher.plan("sync", directory.path(), command))) {
-                awaitEqual(sync, treeOfA, treeOfB);
+                awaitInSync(sync, treeOfA, treeOfB);
             }
-            EndedTool verified = EndedTool.run(directory, "", "filer.sync.verify", "-a=" + a.filer(), "-b=" + b.filer());
+            ToolResult verified = ToolResult.run(directory, "", "filer.sync.verify", "-a=" + a.filer(), "-b=" + b.filer());
             assertThat(verified.code()).as(verified.toString()).isZero();
         }
     }
 
-    private static void awaitEqual(ManagedProcess sync, FilerTree a, FilerTree b) throws InterruptedException {
+    private static void awaitInSync(ManagedProcess sync, FilerTree a, FilerTree b) throws InterruptedException {
         for (int wait = 1; ; wait++) {
             try {
-                sync.awaitUntil("both clusters are in sync", Await.LONGEST, () -> {
+                sync.awaitUntil("both clusters are in sync", Await.MAX_TIMEOUT, () -> {
                     Map<String, String> all = a.all("/s");
                     return !all.isEmpty() && all.equals(b.all("/s"));
                 });
                 return;
             } catch (AssertionError notYet) {
-                if (wait == MOST_WAITS) throw notYet;
+                if (wait == MAX_WAITS) throw notYet;
             }
         }
     }
@@ -86,7 +86,7 @@ class SyncSoakTest {
         int before = othersChanges.get();
         paused.process().signal(Signal.STOP);
         try {
-            sync.awaitUntil("the other side makes progress", Await.LONGEST,
+            sync.awaitUntil("the other side makes progress", Await.MAX_TIMEOUT,
                     () -> othersChanges.get() >= Math.min(CHANGES / 2, before + CHANGES / 10));
         } finally {
             paused.process().signal(Signal.CONT);
@@ -104,7 +104,7 @@ class SyncSoakTest {
                     case 4 -> tree.append(path, "more " + i + "\n");
                     default -> tree.put(path, "change " + i + " of " + tree.filer() + "\n");
                 }
-            } catch (IOException inTheWay) {
+            } catch (IOException ignored) {
                 // The path is a directory, or the pause exceeded the request timeout; move on to the next change.
             }
             done.incrementAndGet();

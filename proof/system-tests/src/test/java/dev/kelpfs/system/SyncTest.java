@@ -56,36 +56,36 @@ class SyncTest {
     }
 
     @Test
-    void changesArriveElsewhere(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void replicatesChanges(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
         try (HttpFiles http = new HttpFiles(); Receiver receiver = new Receiver(); PortPair s3 = PortPair.reserve();
                 ChangesGuide guide = new ChangesGuide(directory);
                 WeedServer a = new WeedServer(first, http, "-filer.encryptVolumeData").withFiler();
                 WeedServer b = new WeedServer(second, http, "-s3", "-s3.port=" + s3.http()).withFiler()) {
-            receiver.tellIn(first);
-            guide.tellIn(second);
+            receiver.configureWebhook(first);
+            guide.configureWebhook(second);
             a.start();
             b.start();
             Clusters clusters = new Clusters(directory, a, b, new FilerTree(http, a.filer()), new FilerTree(http, b.filer()));
-            clusters.a.put(Receiver.UNBEARABLE, "holds up nobody");
-            aClusterIsRestored(clusters);
-            bothStayEqual(clusters);
-            differencesAreRepaired(clusters);
+            clusters.a.put(Receiver.POISON_PATH, "holds up nobody");
+            verifyClusterRestore(clusters);
+            verifyTwoWaySync(clusters);
+            verifyRepair(clusters);
             receiver.awaitAll("/s/from-a", "/s/both", "/repair/deleted-on-a");
-            oneSideFollowsFromATimeOn(clusters);
-            aBackupComesBack(clusters);
-            aBucketTakesABackup(clusters);
-            aBucketIsADirectory(clusters);
-            aChangeThatAlwaysFailsIsSetApart(clusters);
-            guide.javaProgramFollows(clusters.a);
-            guide.pythonProgramIsToldOf(clusters.b);
+            verifyOneWaySyncFromTimestamp(clusters);
+            verifyLocalBackupAndRestore(clusters);
+            verifyBackupToBucket(clusters);
+            verifyRemoteMount(clusters);
+            verifyFailingChangeIsDeferred(clusters);
+            guide.verifyJavaExample(clusters.a);
+            guide.verifyPythonExample(clusters.b);
         }
     }
 
-    private static void aChangeThatAlwaysFailsIsSetApart(Clusters clusters) throws Exception {
-        Pattern setApart = Pattern.compile(Receiver.UNBEARABLE + " failed and will be retried: .* returned 500");
-        clusters.serverA.process().awaitUntil("the failing change is deferred while others are accepted", Await.LONGEST, () -> {
+    private static void verifyFailingChangeIsDeferred(Clusters clusters) throws Exception {
+        Pattern deferred = Pattern.compile(Receiver.POISON_PATH + " failed and will be retried: .* returned 500");
+        clusters.serverA.process().awaitUntil("the failing change is deferred while others are accepted", Await.MAX_TIMEOUT, () -> {
             clusters.a.put("/told/next", "taken");
-            return clusters.serverA.process().log().find(setApart).isPresent();
+            return clusters.serverA.process().log().find(deferred).isPresent();
         });
     }
 
@@ -93,12 +93,12 @@ class SyncTest {
      * Makes random changes to both clusters while they are disconnected; afterwards both must have the latest change to
      * each path.
      */
-    private static void bothStayEqual(Clusters clusters) throws Exception {
+    private static void verifyTwoWaySync(Clusters clusters) throws Exception {
         String[] command = clusters.both("filer.sync -a");
         try (ManagedProcess sync = clusters.run("sync", command)) {
             clusters.a.put("/s/from-a", "1");
             clusters.b.put("/s/from-b", "2");
-            awaitEqual(clusters, sync);
+            awaitInSync(clusters, sync);
             sync.kill();
         }
         String lost = loseDataOf("/lost", clusters);
@@ -113,14 +113,14 @@ class SyncTest {
         try (PortPair metrics = PortPair.reserve(); HttpFiles http = new HttpFiles();
                 ManagedProcess sync = clusters.run("sync", command, "-metricsPort=" + metrics.http())) {
             clusters.serverB.start();
-            awaitEqual(clusters, sync);
+            awaitInSync(clusters, sync);
             String target = "target=\"" + clusters.b.filer() + "\"";
             assertThat(http.get("127.0.0.1:" + metrics.http() + "/metrics").text()).containsPattern(
                     "kelp_sync_applied_total\\{source=\"" + clusters.a.filer() + "\"," + target + "} [1-9]");
             assertThat(clusters.a.content("/s/both")).isEqualTo("later");
             assertThat(clusters.a.content("/s/clash/below")).isEqualTo("in a directory");
             assertThat(sync.log().find(Pattern.compile("failed to store the offset"))).isEmpty();
-            sync.awaitLine(Pattern.compile(lost + " failed and will be retried: "), Await.LONGEST);
+            sync.awaitLine(Pattern.compile(lost + " failed and will be retried: "), Await.MAX_TIMEOUT);
             clusters.a.delete(lost);
         }
     }
@@ -142,7 +142,7 @@ class SyncTest {
     }
 
     /** The second cluster must still be empty at this point. */
-    private static void aClusterIsRestored(Clusters clusters) throws Exception {
+    private static void verifyClusterRestore(Clusters clusters) throws Exception {
         String large = "0123456789".repeat(250_000);
         clusters.a.put("/saved/large", large);
         clusters.a.put("/saved/dir/small", "encrypted, as all");
@@ -150,26 +150,26 @@ class SyncTest {
         clusters.a.delete("/saved/gone");
         Path backup = Files.createDirectory(clusters.directory.resolve("cluster"));
         for (int run = 0; run < 2; run++) {
-            EndedTool saved = EndedTool.run(clusters.directory, "", GuideExamples.arguments(BACKUP, "cluster.backup",
+            ToolResult saved = ToolResult.run(clusters.directory, "", GuideExamples.arguments(BACKUP, "cluster.backup",
                     "localhost:9333", clusters.serverA.master(), FILER, clusters.a.filer(), "/backup", backup.toString()));
             assertThat(saved.code()).as(saved.toString()).isZero();
             clusters.a.put("/saved/second", "for the second run");
         }
         String[] restore = GuideExamples.arguments(BACKUP, "cluster.restore",
                 "localhost:9333", clusters.serverB.master(), FILER, clusters.b.filer(), "/backup", backup.toString());
-        EndedTool restored = EndedTool.run(clusters.directory, "", restore);
+        ToolResult restored = ToolResult.run(clusters.directory, "", restore);
         assertThat(restored.code()).as(restored.toString()).isZero();
         assertThat(clusters.b.all("/saved")).isEqualTo(clusters.a.all("/saved"));
         // New files must not reuse the ids of restored ones.
         for (int i = 0; i < 50; i++) clusters.b.put("/more/" + i, "x".repeat(3000));
         assertThat(clusters.b.all("/saved")).isEqualTo(clusters.a.all("/saved"));
-        EndedTool again = EndedTool.run(clusters.directory, "", restore);
+        ToolResult again = ToolResult.run(clusters.directory, "", restore);
         assertThat(again.code()).isEqualTo(1);
         assertThat(again.err()).contains("the cluster already has volumes");
     }
 
     /** Runs without the sync process. */
-    private static void differencesAreRepaired(Clusters clusters) throws Exception {
+    private static void verifyRepair(Clusters clusters) throws Exception {
         clusters.a.put("/repair/only-a", "1");
         clusters.b.put("/repair/only-b/below", "2");
         clusters.a.put("/repair/both", "earlier");
@@ -181,41 +181,41 @@ class SyncTest {
         clusters.a.put("/repair/made-again-on-b", "");
         clusters.a.delete("/repair/made-again-on-b");
         clusters.b.put("/repair/made-again-on-b", "");
-        EndedTool repaired = EndedTool.run(clusters.directory, "", "filer.sync.verify", "-a=" + clusters.a.filer(),
+        ToolResult repaired = ToolResult.run(clusters.directory, "", "filer.sync.verify", "-a=" + clusters.a.filer(),
                 "-b=" + clusters.b.filer(), "-a.path=/repair", "-b.path=/repair", "-repair");
         assertThat(repaired.code()).as(repaired.toString()).isZero();
         assertThat(clusters.a.all("/repair")).isEqualTo(clusters.b.all("/repair")).isEqualTo(Map.of(
                 "/repair/only-a", "1", "/repair/only-b", "", "/repair/only-b/below", "2", "/repair/both", "later",
                 "/repair/made-again-on-b", ""));
         String[] below = {"-a.path=/repair", "-b.path=/repair"};
-        EndedTool verified = EndedTool.run(clusters.directory, "",
+        ToolResult verified = ToolResult.run(clusters.directory, "",
                 Stream.of(clusters.both("filer.sync.verify"), below).flatMap(Stream::of).toArray(String[]::new));
         assertThat(verified.code()).as(verified.toString()).isZero();
     }
 
     /** Changes after a given time are replicated one way, from one directory to another. */
-    private static void oneSideFollowsFromATimeOn(Clusters clusters) throws Exception {
+    private static void verifyOneWaySyncFromTimestamp(Clusters clusters) throws Exception {
         clusters.a.put("/from/early", "1");
         long start = System.currentTimeMillis() + 1;
-        Await.until("the clock advances", Await.LONGEST, () -> System.currentTimeMillis() > start);
+        Await.until("the clock advances", Await.MAX_TIMEOUT, () -> System.currentTimeMillis() > start);
         clusters.a.put("/from/late", "2");
         clusters.a.put("/from/deleted", "3");
         clusters.b.put("/to/own", "4");
         try (ManagedProcess sync = clusters.run("one-way", clusters.both("filer.sync -a"),
                 "-isActivePassive", "-a.filerProxy", "-b.filerProxy", "-a.path=/from", "-b.path=/to", "-a.fromTsMs=" + start)) {
-            sync.awaitUntil("the later files are replicated", Await.LONGEST, () -> clusters.b.content("/to/deleted").equals("3"));
+            sync.awaitUntil("the later files are replicated", Await.MAX_TIMEOUT, () -> clusters.b.content("/to/deleted").equals("3"));
             clusters.a.delete("/from/deleted");
-            sync.awaitUntil("the later changes are replicated", Await.LONGEST,
+            sync.awaitUntil("the later changes are replicated", Await.MAX_TIMEOUT,
                     () -> clusters.b.all("/to").equals(Map.of("/to/late", "2", "/to/own", "4")));
             // Pause the sync the way the console does.
             String copy = "/topics/.system/kelp/copies/" + clusters.b.filer().replace(':', '_') + "_from";
             clusters.a.put(copy + ".wanted", "{\"paused\": true}");
-            sync.awaitUntil("the sync pauses", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
+            sync.awaitUntil("the sync pauses", Await.MAX_TIMEOUT, () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
             clusters.a.put("/from/paused", "5");
-            sync.awaitUntil("the change is pending", Await.LONGEST, () -> clusters.a.content(copy + ".json").contains("\"pending\":1"));
+            sync.awaitUntil("the change is pending", Await.MAX_TIMEOUT, () -> clusters.a.content(copy + ".json").contains("\"pending\":1"));
             assertThat(clusters.b.all("/to")).hasSize(2);
             clusters.a.put(copy + ".wanted", "{\"paused\": false}");
-            sync.awaitUntil("the sync resumes", Await.LONGEST, () -> clusters.b.content("/to/paused").equals("5"));
+            sync.awaitUntil("the sync resumes", Await.MAX_TIMEOUT, () -> clusters.b.content("/to/paused").equals("5"));
         }
         assertThat(clusters.a.all("/from")).isEqualTo(Map.of("/from/early", "1", "/from/late", "2", "/from/paused", "5"));
     }
@@ -229,26 +229,26 @@ class SyncTest {
         }
     }
 
-    private static void awaitEqual(Clusters clusters, ManagedProcess sync) throws Exception {
-        sync.awaitUntil("both clusters are in sync", Await.LONGEST, () -> {
+    private static void awaitInSync(Clusters clusters, ManagedProcess sync) throws Exception {
+        sync.awaitUntil("both clusters are in sync", Await.MAX_TIMEOUT, () -> {
             Map<String, String> all = clusters.a.all("/s");
             return all.size() > 1 && all.equals(clusters.b.all("/s"));
         });
     }
 
-    private static void aBackupComesBack(Clusters clusters) throws Exception {
+    private static void verifyLocalBackupAndRestore(Clusters clusters) throws Exception {
         Path backup = clusters.directory.resolve("backup");
         Files.writeString(clusters.directory.resolve("replication.toml"),
                 "[sink.local]\nenabled = true\ndirectory = \"" + backup + "\"\n");
         Map<String, String> before = clusters.a.all("/s");
         String[] command = GuideExamples.arguments(BACKUP, "filer.backup", FILER, clusters.a.filer());
         try (ManagedProcess saving = clusters.run("backup", command, "-filerPath=/s")) {
-            saving.awaitUntil("the files are in the backup", Await.LONGEST, () -> count(backup) == count(before));
+            saving.awaitUntil("the files are in the backup", Await.MAX_TIMEOUT, () -> count(backup) == count(before));
             clusters.a.put("/s/new", "made while the backup runs");
-            saving.awaitUntil("the new file is in the backup", Await.LONGEST, () -> Files.exists(backup.resolve("new")));
+            saving.awaitUntil("the new file is in the backup", Await.MAX_TIMEOUT, () -> Files.exists(backup.resolve("new")));
         }
         clusters.a.delete("/s");
-        EndedTool restored = EndedTool.run(clusters.directory, "", GuideExamples.arguments(
+        ToolResult restored = ToolResult.run(clusters.directory, "", GuideExamples.arguments(
                 BACKUP, "filer.copy", "/backup", backup.toString(), FILER + "/", clusters.a.filer() + "/s/"));
         assertThat(restored.code()).as(restored.err()).isZero();
         assertThat(clusters.a.all("/s")).containsAllEntriesOf(before).containsEntry("/s/new", "made while the backup runs");
@@ -256,20 +256,20 @@ class SyncTest {
 
     /** Corrupts a file's key, as if its metadata and data were from different points in time. */
     private static void changeKeyOf(String path, Clusters clusters) throws IOException {
-        try (FilerClient names = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(clusters.a.filer())))) {
-            Entry.Builder entry = names.find(path).orElseThrow().toBuilder();
+        try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(clusters.a.filer())))) {
+            Entry.Builder entry = filer.find(path).orElseThrow().toBuilder();
             byte[] key = entry.getChunks(0).getCipherKey().toByteArray();
             key[0]++;
             entry.getChunksBuilder(0).setCipherKey(ByteString.copyFrom(key));
-            names.update(UpdateEntryRequest.newBuilder().setDirectory(path.substring(0, path.lastIndexOf('/'))).setEntry(entry).build());
+            filer.update(UpdateEntryRequest.newBuilder().setDirectory(path.substring(0, path.lastIndexOf('/'))).setEntry(entry).build());
         }
     }
 
     /** The second cluster provides the bucket. */
-    private static void aBucketTakesABackup(Clusters clusters) throws Exception {
+    private static void verifyBackupToBucket(Clusters clusters) throws Exception {
         String secret = printed(clusters.serverB, "AWS_SECRET_ACCESS_KEY");
         Path settings = clusters.directory.resolve("replication.toml");
-        String right = """
+        String validSettings = """
                 [sink.s3]
                 enabled = true
                 endpoint = "%s"
@@ -283,22 +283,22 @@ class SyncTest {
         clusters.a.put("/kept/shut", "encrypted with another key");
         changeKeyOf("/kept/shut", clusters);
         String[] command = GuideExamples.arguments(BACKUP, "filer.backup", FILER, clusters.a.filer());
-        Files.writeString(settings, right.replace(secret, "wrong" + secret));
-        EndedTool refused = EndedTool.run(clusters.directory, "", command);
-        assertThat(refused.code()).as(refused.toString()).isEqualTo(1);
-        assertThat(refused.err()).contains("bucket backup failed", "signature");
+        Files.writeString(settings, validSettings.replace(secret, "wrong" + secret));
+        ToolResult rejected = ToolResult.run(clusters.directory, "", command);
+        assertThat(rejected.code()).as(rejected.toString()).isEqualTo(1);
+        assertThat(rejected.err()).contains("bucket backup failed", "signature");
         assertThat(clusters.b.all("/buckets/backup")).containsOnlyKeys("/buckets/backup/other");
 
-        Files.writeString(settings, right);
+        Files.writeString(settings, validSettings);
         try (ManagedProcess saving = clusters.run("backup-s3", command, "-filerPath=/kept")) {
-            saving.awaitUntil("the file is in the bucket", Await.LONGEST,
+            saving.awaitUntil("the file is in the bucket", Await.MAX_TIMEOUT,
                     () -> clusters.b.content("/buckets/backup/kelp/dir/first").equals("1"));
-            saving.awaitUntil("the decryption failure is logged", Await.LONGEST,
+            saving.awaitUntil("the decryption failure is logged", Await.MAX_TIMEOUT,
                     () -> saving.log().find(Pattern.compile("/kept/shut failed and will be retried: .*")).isPresent());
             assertThat(clusters.b.content("/buckets/backup/kelp/shut")).isEmpty();
             clusters.a.put("/kept/next", "2");
             clusters.a.delete("/kept/dir/first");
-            saving.awaitUntil("the bucket catches up", Await.LONGEST, () -> clusters.b.content("/buckets/backup/kelp/next").equals("2")
+            saving.awaitUntil("the bucket catches up", Await.MAX_TIMEOUT, () -> clusters.b.content("/buckets/backup/kelp/next").equals("2")
                     && clusters.b.content("/buckets/backup/kelp/dir/first").isEmpty());
         }
         assertThat(clusters.b.content("/buckets/backup/other")).isEqualTo("stays");
@@ -313,18 +313,18 @@ class SyncTest {
     }
 
     /** The second cluster acts as the remote storage. */
-    private static void aBucketIsADirectory(Clusters clusters) throws Exception {
+    private static void verifyRemoteMount(Clusters clusters) throws Exception {
         String key = printed(clusters.serverB, "AWS_ACCESS_KEY_ID");
         String secret = printed(clusters.serverB, "AWS_SECRET_ACCESS_KEY");
         clusters.b.put("/buckets/photos/dir/far.txt", "never seen here");
         String configure = GuideExamples.line(DRIVE, "remote.configure -name=cloud1", "access_key=…", "access_key=" + key,
                 "secret_key=…", "secret_key=" + secret, "https://s3.example.com", printed(clusters.serverB, "AWS_ENDPOINT_URL"));
         String mount = GuideExamples.line(DRIVE, "remote.mount -dir", "/buckets/photos", "/near");
-        EndedTool mounted = EndedTool.run(clusters.directory, configure + "\nremote.configure\n" + mount,
+        ToolResult mounted = ToolResult.run(clusters.directory, configure + "\nremote.configure\n" + mount,
                 "shell", "-master=" + clusters.serverA.master());
         assertThat(mounted.code()).as(mounted.err()).isZero();
         assertThat(mounted.out()).contains("1 created").doesNotContain(secret, key);
-        EndedTool read = EndedTool.run(clusters.directory, "", "filer.cat", "http://" + clusters.a.filer() + "/near/dir/far.txt");
+        ToolResult read = ToolResult.run(clusters.directory, "", "filer.cat", "http://" + clusters.a.filer() + "/near/dir/far.txt");
         assertThat(read.out()).as(read.err()).isEqualTo("never seen here");
         assertThat(clusters.a.content("/near/dir/far.txt")).isEqualTo("never seen here");
 
@@ -332,7 +332,7 @@ class SyncTest {
         try (ManagedProcess writing = clusters.run("write-back", writeBack)) {
             clusters.a.put("/near/made-here.txt", "for the cloud");
             assertThat(clusters.a.move("/near/dir/far.txt", "/near/moved.txt")).isTrue();
-            writing.awaitUntil("both changes reach the bucket", Await.LONGEST, () ->
+            writing.awaitUntil("both changes reach the bucket", Await.MAX_TIMEOUT, () ->
                     clusters.b.content("/buckets/photos/made-here.txt").equals("for the cloud")
                             && clusters.b.content("/buckets/photos/moved.txt").equals("never seen here")
                             && clusters.b.content("/buckets/photos/dir/far.txt").isEmpty());
@@ -340,15 +340,15 @@ class SyncTest {
         assertThat(clusters.a.content("/near/moved.txt")).isEqualTo("never seen here");
         String[] command = GuideExamples.arguments(DRIVE, "filer.remote.gateway", FILER, clusters.a.filer());
         try (ManagedProcess gateway = clusters.run("gateway", command, "-createBucketWithRandomSuffix=false", "-o=json")) {
-            gateway.awaitLine(Pattern.compile("\"target\":\"remote buckets\""), Await.LONGEST);
+            gateway.awaitLine(Pattern.compile("\"target\":\"remote buckets\""), Await.MAX_TIMEOUT);
             clusters.a.put("/buckets/fresh/dir/f.txt", "in a new bucket");
-            gateway.awaitUntil("the new bucket is created remotely", Await.LONGEST,
+            gateway.awaitUntil("the new bucket is created remotely", Await.MAX_TIMEOUT,
                     () -> clusters.b.content("/buckets/fresh/dir/f.txt").equals("in a new bucket"));
-            gateway.awaitUntil("the file records its remote object", Await.LONGEST,
+            gateway.awaitUntil("the file records its remote object", Await.MAX_TIMEOUT,
                     () -> clusters.a.details("/buckets/fresh/dir").contains("kelp.remote-object"));
             clusters.a.delete("/buckets/fresh");
             clusters.a.put("/buckets/fresh/dir/f.txt", "in another bucket of that name");
-            gateway.awaitLine(Pattern.compile("\"reason\":\"bucket fresh on cloud1 already contains objects"), Await.LONGEST);
+            gateway.awaitLine(Pattern.compile("\"reason\":\"bucket fresh on cloud1 already contains objects"), Await.MAX_TIMEOUT);
             assertThat(clusters.b.content("/buckets/fresh/dir/f.txt")).isEqualTo("in a new bucket");
         }
     }
@@ -356,7 +356,7 @@ class SyncTest {
     /** Returns the value that the server's output assigns to a variable. */
     private static String printed(WeedServer server, String variable) throws InterruptedException {
         Pattern assignment = Pattern.compile(variable + "=(\\S+)");
-        Matcher found = assignment.matcher(server.process().awaitLine(assignment, WeedServer.START_LIMIT));
+        Matcher found = assignment.matcher(server.process().awaitLine(assignment, WeedServer.START_TIMEOUT));
         assertThat(found.find()).isTrue();
         return found.group(1);
     }

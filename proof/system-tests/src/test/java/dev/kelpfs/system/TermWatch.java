@@ -27,13 +27,13 @@ import java.util.function.Supplier;
  * request.
  */
 final class TermWatch implements AutoCloseable {
-    private static final long PAUSE_MILLIS = 50;
-    private static final long ANSWER_SECONDS = 2;
+    private static final long POLL_INTERVAL_MILLIS = 50;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 2;
 
     private final HttpFiles http;
     private final Supplier<List<String>> masters;
-    private final Consumer<HttpFiles.Place> assigned;
-    private final Consumer<String> wrong;
+    private final Consumer<HttpFiles.Assignment> assigned;
+    private final Consumer<String> violations;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime rpc = RpcRuntime.start(1, threads);
     private final RpcChannels channels = new RpcChannels(rpc);
@@ -47,11 +47,11 @@ final class TermWatch implements AutoCloseable {
      * @param assigned receives the assigned ids
      * @param violations receives a message when two masters assign ids in the same term
      */
-    TermWatch(HttpFiles http, Supplier<List<String>> masters, Consumer<HttpFiles.Place> assigned, Consumer<String> wrong) {
+    TermWatch(HttpFiles http, Supplier<List<String>> masters, Consumer<HttpFiles.Assignment> assigned, Consumer<String> violations) {
         this.http = http;
         this.masters = masters;
         this.assigned = assigned;
-        this.wrong = wrong;
+        this.violations = violations;
     }
 
     void start() {
@@ -59,9 +59,9 @@ final class TermWatch implements AutoCloseable {
             try {
                 while (true) {
                     for (String master : masters.get()) {
-                        if (busy.add(master)) threads.execute(() -> ask(master));
+                        if (busy.add(master)) threads.execute(() -> probe(master));
                     }
-                    Thread.sleep(PAUSE_MILLIS);
+                    Thread.sleep(POLL_INTERVAL_MILLIS);
                 }
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();
@@ -69,18 +69,18 @@ final class TermWatch implements AutoCloseable {
         });
     }
 
-    private void ask(String master) {
+    private void probe(String master) {
         try {
             Optional<Long> term = termOf(master);
             if (term.isEmpty()) return;
-            Optional<HttpFiles.Place> place = http.tryAssign(master);
+            Optional<HttpFiles.Assignment> place = http.tryAssign(master);
             place.ifPresent(assigned);
             if (place.isEmpty() || !termOf(master).equals(term)) return;
             String before = assigners.putIfAbsent(term.get(), master);
             if (before != null && !before.equals(master)) {
-                wrong.accept(before + " and " + master + " both assigned in term " + term.get());
+                violations.accept(before + " and " + master + " both assigned in term " + term.get());
             }
-        } catch (IOException | StatusRuntimeException away) {
+        } catch (IOException | StatusRuntimeException unreachable) {
             // The master is down, paused or unreachable; the next round retries.
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -96,11 +96,11 @@ final class TermWatch implements AutoCloseable {
         Context before = call.attach();
         try {
             LeaderView view = MastersGrpc.newBlockingStub(channels.to(reached))
-                    .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .watchLeader(WatchLeaderRequest.getDefaultInstance())
                     .next();
-            boolean leads = !view.getLeader().isEmpty() && ServerAddress.parse(view.getLeader()).http().equals(master);
-            return leads ? Optional.of(view.getTerm()) : Optional.empty();
+            boolean isLeader = !view.getLeader().isEmpty() && ServerAddress.parse(view.getLeader()).http().equals(master);
+            return isLeader ? Optional.of(view.getTerm()) : Optional.empty();
         } finally {
             call.detach(before);
             call.cancel(null);

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(TestDirectories.class)
 class ThreeServersTest {
     private static final String HOST = "127.0.0.1";
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final int SERVERS = 3;
 
     private final HttpFiles http = new HttpFiles();
@@ -43,7 +43,7 @@ class ThreeServersTest {
                     "volume", "-ip=" + HOST, "-port=" + ports.get(i).http(), "-dir=" + directory.resolve("data" + i),
                     "-mserver=" + server(0), "-rack=r" + (i == SERVERS ? 2 : 1), "-max=50", "-preStopSeconds=0"))));
         }
-        processes.getFirst().awaitUntil("all three servers are registered", LIMIT, () -> servers().size() == SERVERS);
+        processes.getFirst().awaitUntil("all three servers are registered", TIMEOUT, () -> servers().size() == SERVERS);
     }
 
     @AfterEach
@@ -54,24 +54,24 @@ class ThreeServersTest {
     }
 
     @Test
-    void aClusterOfThreeServersWorks() throws Exception {
-        copiesAreSpreadAsTheDigitsSay();
-        anUploadThroughTheMasterIsFoundThroughIt();
-        aDeletedCollectionIsGoneFromEveryDisk();
-        vacuumGivesBackWhatWasDeleted();
-        aStoppedServerHoldsUpNobody();
+    void threeServerClusterWorks() throws Exception {
+        verifyReplicaPlacement();
+        verifySubmitAndRedirect();
+        verifyCollectionDeletion();
+        verifyVacuumReclaimsSpace();
+        verifyHungServerDoesNotBlockAssigns();
     }
 
-    private void copiesAreSpreadAsTheDigitsSay() throws Exception {
+    private void verifyReplicaPlacement() throws Exception {
         assertThat(http.get(server(0) + "/vol/grow?replication=010&collection=spread&count=6").status()).isEqualTo(200);
-        Await.until("all replicas in the collection exist", LIMIT, () -> places("spread").size() == 12);
+        Await.until("all replicas in the collection exist", TIMEOUT, () -> replicasOf("spread").size() == 12);
         for (List<String> racks : racksByVolume("spread")) assertThat(racks).containsExactlyInAnyOrder("r1", "r2");
         FullResponse impossible = http.get(server(0) + "/dir/assign?replication=100");
         assertThat(impossible.status()).isEqualTo(406);
         assertThat(impossible.text()).contains("replication 100 needs 2 data centers, 1 is known; start a volume server with -dataCenter");
     }
 
-    private void anUploadThroughTheMasterIsFoundThroughIt() throws Exception {
+    private void verifySubmitAndRedirect() throws Exception {
         byte[] content = new Seed(11).bytes(300_000);
         FullResponse submitted = http.postForm(server(0) + "/submit", "p\u00e4per.bin", "application/octet-stream", content);
         assertThat(submitted.status()).as(submitted.toString()).isEqualTo(201);
@@ -86,7 +86,7 @@ class ThreeServersTest {
         assertThat(http.get(submitted.json().get("fileUrl").asString()).body()).isEqualTo(content);
     }
 
-    private void aDeletedCollectionIsGoneFromEveryDisk() throws Exception {
+    private void verifyCollectionDeletion() throws Exception {
         String fid = submit("?collection=doomed", new Seed(12).bytes(1000));
         String url = url(fid);
         assertThat(http.get(url).status()).isEqualTo(200);
@@ -94,37 +94,37 @@ class ThreeServersTest {
         assertThat(http.get(server(0) + "/col/delete?collection=doomed").status()).isEqualTo(204);
         assertThat(http.get(url).status()).isEqualTo(404);
         // A late heartbeat from before the deletion may report the volumes again.
-        Await.until("the master lists no volumes for the collection", LIMIT, () -> places("doomed").isEmpty());
-        Await.until("the collection is unknown", LIMIT, () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
+        Await.until("the master lists no volumes for the collection", TIMEOUT, () -> replicasOf("doomed").isEmpty());
+        Await.until("the collection is unknown", TIMEOUT, () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
     }
 
-    private void vacuumGivesBackWhatWasDeleted() throws Exception {
+    private void verifyVacuumReclaimsSpace() throws Exception {
         byte[] content = new Seed(13).bytes(100_000);
         List<String> fids = new ArrayList<>();
         for (int i = 0; i < 30; i++) fids.add(submit("?collection=dirty", content));
         for (String fid : fids.subList(0, 25)) assertThat(http.delete(url(fid)).status()).isEqualTo(202);
-        Await.until("the master learns of the garbage", LIMIT, () -> sizes("dirty", "DeletedByteCount") > 0
+        Await.until("the master learns of the garbage", TIMEOUT, () -> sizes("dirty", "DeletedByteCount") > 0
                 && sizes("dirty", "DeleteCount") == 25);
         long before = sizes("dirty", "Size");
         FullResponse vacuumed = http.get(server(0) + "/vol/vacuum?garbageThreshold=0.01");
         assertThat(vacuumed.status()).as(vacuumed.toString()).isEqualTo(200);
         // A late heartbeat may still report the old size.
-        Await.until("the space is reclaimed", LIMIT, () -> sizes("dirty", "Size") < before / 3);
-        Await.until("heartbeats report no garbage", LIMIT, () -> sizes("dirty", "DeleteCount") == 0);
+        Await.until("the space is reclaimed", TIMEOUT, () -> sizes("dirty", "Size") < before / 3);
+        Await.until("heartbeats report no garbage", TIMEOUT, () -> sizes("dirty", "DeleteCount") == 0);
         for (String fid : fids.subList(25, 30)) assertThat(http.get(url(fid)).body()).isEqualTo(content);
         for (String fid : fids.subList(0, 25)) assertThat(http.get(url(fid)).status()).isEqualTo(404);
     }
 
-    private void aStoppedServerHoldsUpNobody() throws Exception {
+    private void verifyHungServerDoesNotBlockAssigns() throws Exception {
         ManagedProcess stopped = processes.get(1);
         VolumeCluster.hang(stopped);
         try {
             Set<Integer> ids = new TreeSet<>();
             for (int i = 0; i < 5; i++) {
-                FullResponse answer = http.get(server(0) + "/dir/assign?collection=urgent" + i);
-                assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
-                assertThat(answer.json().get("url").asString()).isNotEqualTo(server(1));
-                ids.add(Integer.parseInt(answer.json().get("fid").asString().split(",")[0]));
+                FullResponse response = http.get(server(0) + "/dir/assign?collection=urgent" + i);
+                assertThat(response.status()).as(response.toString()).isEqualTo(200);
+                assertThat(response.json().get("url").asString()).isNotEqualTo(server(1));
+                ids.add(Integer.parseInt(response.json().get("fid").asString().split(",")[0]));
             }
             assertThat(ids).hasSize(5);
         } finally {
@@ -150,27 +150,27 @@ class ThreeServersTest {
         return urls;
     }
 
-    private record Copy(long volume, String rack, JsonNode info) {}
+    private record Replica(long volume, String rack, JsonNode info) {}
 
-    private List<Copy> places(String collection) throws Exception {
-        List<Copy> copies = new ArrayList<>();
+    private List<Replica> replicasOf(String collection) throws Exception {
+        List<Replica> replicas = new ArrayList<>();
         JsonNode centers = http.get(server(0) + "/vol/status").json().path("Volumes").path("DataCenters");
         centers.forEach(center -> center.properties().forEach(rack -> rack.getValue().forEach(node -> node.forEach(volume -> {
             if (volume.get("Collection").asString().equals(collection)) {
-                copies.add(new Copy(volume.get("Id").asLong(), rack.getKey(), volume));
+                replicas.add(new Replica(volume.get("Id").asLong(), rack.getKey(), volume));
             }
         }))));
-        return copies;
+        return replicas;
     }
 
     private List<List<String>> racksByVolume(String collection) throws Exception {
-        List<Copy> copies = places(collection);
-        return copies.stream().map(Copy::volume).distinct()
-                .map(id -> copies.stream().filter(copy -> copy.volume == id).map(Copy::rack).toList()).toList();
+        List<Replica> replicas = replicasOf(collection);
+        return replicas.stream().map(Replica::volume).distinct()
+                .map(id -> replicas.stream().filter(replica -> replica.volume == id).map(Replica::rack).toList()).toList();
     }
 
     private long sizes(String collection, String member) throws Exception {
-        return places(collection).stream().mapToLong(copy -> copy.info.get(member).asLong()).sum();
+        return replicasOf(collection).stream().mapToLong(replica -> replica.info.get(member).asLong()).sum();
     }
 
     private String server(int index) {

@@ -44,7 +44,7 @@ class TlsClusterTest {
     private static final String ABSENT = "/999999,0163703712345678";
     /** Matches an ignored-signal mask whose lowest bit, for SIGHUP, is set. */
     private static final Pattern IGNORED_HUP = Pattern.compile("(?m)^SigIgn:\\s*[0-9a-f]*[13579bdf]$");
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final String SETTINGS = """
             [guard]
             white_list = "%s"
@@ -74,12 +74,12 @@ class TlsClusterTest {
     private final List<PortPair> ports = List.of(PortPair.reserve(), PortPair.reserve(), PortPair.reserve());
 
     @AfterEach
-    void giveBack() {
+    void releasePorts() {
         ports.forEach(PortPair::close);
     }
 
     @Test
-    void clientsNeedACertificateAndTheWhiteListIsReloaded(TestDirectory directory) throws Exception {
+    void requiresClientCertificatesAndReloadsWhiteList(TestDirectory directory) throws Exception {
         assumeThat(ClientSite.program("curl")).as("curl is not installed").isPresent();
         TestAuthority authority = TestAuthority.named("kelp test");
         Files.writeString(directory.resolve("ca.crt"), authority.certificate());
@@ -96,7 +96,7 @@ class TlsClusterTest {
                 ManagedProcess first = startVolume(directory, 1);
                 ManagedProcess second = startVolume(directory, 2);
                 KelpClient kelp = KelpClient.connect(options.withRetryTimeout(Duration.ofSeconds(1)))) {
-            StoredFile stored = Await.value("a replicated file is stored", LIMIT, () -> tryPut(kelp, content));
+            StoredFile stored = Await.value("a replicated file is stored", TIMEOUT, () -> tryPut(kelp, content));
             for (int server = 1; server <= 2; server++) {
                 String url = address(server) + "/" + stored.id();
                 assertThat(curl(directory, "https://" + url, "--cacert", "ca.crt", "--cert", "client.crt", "--key", "client.key"))
@@ -106,15 +106,15 @@ class TlsClusterTest {
             }
             String assign = "https://" + address(0) + "/dir/assign";
             assertThat(curl(directory, assign, "--cacert", "ca.crt")).as("the master does not require client certificates").startsWith("0 200 ");
-            try (KelpClient stranger = KelpClient.connect(plain.withRetryTimeout(Duration.ZERO))) {
-                assertThatThrownBy(stranger::settings).isInstanceOf(KelpException.class);
+            try (KelpClient unauthenticated = KelpClient.connect(plain.withRetryTimeout(Duration.ZERO))) {
+                assertThatThrownBy(unauthenticated::settings).isInstanceOf(KelpException.class);
             }
 
             write(directory, "10.9.8.7");
             List.of(master, first, second).forEach(process -> process.signal(Signal.HUP));
-            master.awaitUntil("the master applies the new white list", LIMIT,
+            master.awaitUntil("the master applies the new white list", TIMEOUT,
                     () -> curl(directory, assign, "--cacert", "ca.crt").startsWith("0 401 "));
-            first.awaitUntil("the volume server applies the new white list", LIMIT, () -> curl(directory, "https://" + address(1) + ABSENT,
+            first.awaitUntil("the volume server applies the new white list", TIMEOUT, () -> curl(directory, "https://" + address(1) + ABSENT,
                     "--cacert", "ca.crt", "--cert", "client.crt", "--key", "client.key", "-X", "DELETE").startsWith("0 401 "));
             assertThat(curl(directory, "https://" + address(1) + "/" + stored.id(), "--cacert", "ca.crt", "--cert", "client.crt", "--key",
                     "client.key")).as("file reads are unrestricted").isEqualTo("0 200 100000");
@@ -170,7 +170,7 @@ class TlsClusterTest {
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).directory(directory.path().toFile()).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         return process.exitValue() + " " + out;
     }
 }

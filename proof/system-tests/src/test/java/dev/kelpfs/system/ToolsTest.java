@@ -28,10 +28,10 @@ class ToolsTest {
     private static TestDirectory directory;
 
     @BeforeAll
-    static void start(TestDirectory made) throws InterruptedException {
-        directory = made;
+    static void start(TestDirectory testDirectory) throws InterruptedException {
+        directory = testDirectory;
         http = new HttpFiles();
-        server = new WeedServer(made, http, "-volume.max=60").start();
+        server = new WeedServer(testDirectory, http, "-volume.max=60").start();
     }
 
     @AfterAll
@@ -40,14 +40,14 @@ class ToolsTest {
         http.close();
     }
 
-    private static EndedTool weed(String command, String... arguments) throws Exception {
+    private static ToolResult weed(String command, String... arguments) throws Exception {
         return weed(new byte[0], command, arguments);
     }
 
-    private static EndedTool weed(byte[] in, String command, String... arguments) throws Exception {
+    private static ToolResult weed(byte[] in, String command, String... arguments) throws Exception {
         List<String> line = new ArrayList<>(List.of(command, "-master=" + server.master()));
         line.addAll(List.of(arguments));
-        return EndedTool.run(directory, in, line.toArray(String[]::new));
+        return ToolResult.run(directory, in, line.toArray(String[]::new));
     }
 
     private static Path file(String name, byte[] content) throws Exception {
@@ -62,7 +62,7 @@ class ToolsTest {
         Path large = file("in/large.bin", new Seed(11).bytes(9_000_001));
         Path empty = file("in/empty.dat", new byte[0]);
 
-        EndedTool stored = weed("upload", "-collection=lists", small.toString(), large.toString(), empty.toString());
+        ToolResult stored = weed("upload", "-collection=lists", small.toString(), large.toString(), empty.toString());
 
         assertThat(stored.code()).as(stored.err()).isZero();
         assertThat(stored.err()).as("no progress output when piped").isEmpty();
@@ -75,7 +75,7 @@ class ToolsTest {
         assertThat(list.get(1).get("url").asString()).isEqualTo(server.volume() + "/" + first + "_1");
         assertThat(http.get(server.volume() + "/" + first + "_1?cm=false").json().get("chunks")).hasSize(3);
 
-        EndedTool fetched = weed("download", "-dir=" + directory.resolve("out"), first, first + "_1", first + "_2");
+        ToolResult fetched = weed("download", "-dir=" + directory.resolve("out"), first, first + "_1", first + "_2");
 
         assertThat(fetched.code()).as(fetched.out() + fetched.err()).isZero();
         assertThat(fetched.out() + fetched.err()).isEmpty();
@@ -89,15 +89,15 @@ class ToolsTest {
     }
 
     @Test
-    void storesADirectoryAndWhatIsPipedIn() throws Exception {
+    void uploadsDirectoryAndStdin() throws Exception {
         for (String name : List.of("d/a.txt", "d/sub/b.txt", "d/c.jpg")) file(name, name.getBytes(StandardCharsets.UTF_8));
 
-        EndedTool stored = weed("upload", "-dir=d", "-include=*.txt", "-ttl=1d");
+        ToolResult stored = weed("upload", "-dir=d", "-include=*.txt", "-ttl=1d");
         assertThat(stored.code()).as(stored.err()).isZero();
         assertThat(stored.out().lines()).hasSize(2).allMatch(line -> line.startsWith("[{") && line.endsWith("}]"));
 
         Files.createSymbolicLink(directory.resolve("d/gone.txt"), Path.of("nowhere"));
-        EndedTool incomplete = weed("upload", "-dir=d", "-include=*.txt");
+        ToolResult incomplete = weed("upload", "-dir=d", "-include=*.txt");
         assertThat(incomplete.code()).as("an incomplete upload fails").isEqualTo(1);
         assertThat(incomplete.err()).contains("failed to upload d/gone.txt: dangling symlink");
         assertThat(incomplete.out().lines()).hasSize(3);
@@ -106,7 +106,7 @@ class ToolsTest {
         assertThat(weed("upload", "-dir=d", "-include=*.txt").err()).contains("failed to upload d/out.txt: symlink points outside d");
 
         byte[] piped = new Seed(12).bytes(5_000_000);
-        EndedTool fromPipe = weed(piped, "upload", "-");
+        ToolResult fromPipe = weed(piped, "upload", "-");
         assertThat(fromPipe.code()).as(fromPipe.err()).isZero();
         assertThat(http.get(fromPipe.json().get(0).get("url").asString()).body()).isEqualTo(piped);
     }
@@ -115,13 +115,13 @@ class ToolsTest {
     void missingFilesAreReportedAndTheOthersProcessed() throws Exception {
         Path there = file("there.txt", new byte[] {1});
 
-        EndedTool stored = weed("upload", "nowhere.txt", there.toString());
+        ToolResult stored = weed("upload", "nowhere.txt", there.toString());
         assertThat(stored.code()).isEqualTo(1);
         assertThat(stored.err()).contains("failed to upload nowhere.txt: no such file");
         assertThat(stored.json().get(0).get("error").asString()).contains("no such file");
         String fid = stored.json().get(1).get("fid").asString();
 
-        EndedTool fetched = weed("download", "-dir=some", "7777,0163703700", fid, "nonsense");
+        ToolResult fetched = weed("download", "-dir=some", "7777,0163703700", fid, "nonsense");
         assertThat(fetched.code()).isEqualTo(1);
         assertThat(fetched.out().lines()).hasSize(2).first().asString()
                 .startsWith("Download Error:  7777,0163703700 file not found");
@@ -132,29 +132,29 @@ class ToolsTest {
 
     @Test
     void benchmarkReportsBothPhases() throws Exception {
-        EndedTool text = weed("benchmark", "-n=300", "-c=4", "-list=ids.txt", "-deletePercent=20");
+        ToolResult text = weed("benchmark", "-n=300", "-c=4", "-list=ids.txt", "-deletePercent=20");
         assertThat(text.code()).as(text.err()).isZero();
         assertThat(text.out()).contains("------------ Writing Benchmark ----------", "Concurrency Level:      4",
                 "Failed requests:        0", "------------ Randomly Reading Benchmark ----------", "  100% ");
         List<String> ids = Files.readAllLines(directory.resolve("ids.txt"));
         assertThat(ids).hasSizeBetween(150, 299);
 
-        EndedTool json = weed("benchmark", "-readOnly", "-readSequentially", "-c=4", "-list=ids.txt", "-o=json");
+        ToolResult json = weed("benchmark", "-readOnly", "-readSequentially", "-c=4", "-list=ids.txt", "-o=json");
         assertThat(json.code()).as(json.err()).isZero();
         assertThat(json.json().get(0).get("completed").asInt()).isEqualTo(ids.size());
 
         Files.writeString(directory.resolve("wrong.txt"), "# a comment\n\n7777,0163703700\n");
-        EndedTool failed = weed("benchmark", "-readOnly", "-readSequentially", "-list=wrong.txt", "-o=json");
+        ToolResult failed = weed("benchmark", "-readOnly", "-readSequentially", "-list=wrong.txt", "-o=json");
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.json().get(0).get("failed").asInt()).isEqualTo(1);
         assertThat(failed.err()).contains("read of 7777,0163703700 failed");
     }
 
     @Test
-    void flagsComeFromAFileOfOptions() throws Exception {
+    void readsFlagsFromOptionsFile() throws Exception {
         Path small = file("env.txt", new byte[] {1});
         Files.writeString(directory.resolve("upload.options"), "# shared\ncollection=fromfile\n");
-        EndedTool stored = weed("upload", "-options=upload.options", small.toString());
+        ToolResult stored = weed("upload", "-options=upload.options", small.toString());
         assertThat(stored.code()).as(stored.err()).isZero();
         String volume = stored.json().get(0).get("fid").asString().split(",")[0];
         String lookUp = server.master() + "/dir/lookup?volumeId=" + volume + "&collection=";

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class TwoProcessesTest {
     private static final String HOST = "127.0.0.1";
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
 
     private final PortPair masterPorts = PortPair.reserve();
     private final PortPair volumePorts = PortPair.reserve();
     private final HttpFiles http = new HttpFiles();
 
     @AfterEach
-    void giveBack() {
+    void tearDown() {
         http.close();
         masterPorts.close();
         volumePorts.close();
@@ -37,7 +37,7 @@ class TwoProcessesTest {
         Ledger ledger = new Ledger();
         ManagedProcess master = startMaster(directory);
         try (ManagedProcess volume = startVolume(directory)) {
-            HttpFiles.Place place = http.assign(master());
+            HttpFiles.Assignment place = http.assign(master());
             ledger.open(place);
             store(place, content);
             for (int i = 0; i < 50; i++) ledger.open(http.assign(master()));
@@ -46,7 +46,7 @@ class TwoProcessesTest {
             assertThat(http.get(volume() + "/healthz").status()).isEqualTo(200);
             master = startMaster(directory);
             for (int i = 0; i < 50; i++) ledger.open(http.assign(master()));
-            HttpFiles.Place later = http.assign(master());
+            HttpFiles.Assignment later = http.assign(master());
             ledger.open(later);
             store(later, content);
             assertThat(http.get(url(place)).body()).isEqualTo(content);
@@ -58,29 +58,29 @@ class TwoProcessesTest {
     }
 
     @Test
-    void aKilledVolumeServerKeepsItsFiles(TestDirectory directory) throws Exception {
+    void killedVolumeServerKeepsFiles(TestDirectory directory) throws Exception {
         byte[] content = new Seed(7).bytes(70_000);
         try (ManagedProcess master = startMaster(directory)) {
-            HttpFiles.Place place;
+            HttpFiles.Assignment place;
             try (ManagedProcess volume = startVolume(directory)) {
                 place = http.assign(master());
                 store(place, content);
                 volume.kill();
             }
-            Await.until("the master stops assigning to the dead server", LIMIT,
+            Await.until("the master stops assigning to the dead server", TIMEOUT,
                     () -> http.get(master() + "/dir/assign").status() != 200);
             try (ManagedProcess volume = startVolume(directory)) {
                 assertThat(http.get(url(place)).body()).isEqualTo(content);
                 store(http.assign(master()), content);
-                assertThat(volume.stop(LIMIT)).as("volume server exit code").isZero();
+                assertThat(volume.stop(TIMEOUT)).as("volume server exit code").isZero();
             }
-            assertThat(master.stop(LIMIT)).as("master exit code").isZero();
+            assertThat(master.stop(TIMEOUT)).as("master exit code").isZero();
         }
     }
 
     @Test
-    void aVolumeServerServesFilesBeforeItsMasterStarts(TestDirectory directory) throws Exception {
-        HttpFiles.Place place;
+    void volumeServerServesReadsBeforeMasterStarts(TestDirectory directory) throws Exception {
+        HttpFiles.Assignment place;
         byte[] content = new Seed(8).bytes(100);
         try (ManagedProcess master = startMaster(directory); ManagedProcess volume = startVolume(directory)) {
             place = http.assign(master());
@@ -99,7 +99,7 @@ class TwoProcessesTest {
     private ManagedProcess startMaster(TestDirectory directory) throws InterruptedException {
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
                 "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"))));
-        process.awaitUntil("the master is healthy", LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        process.awaitUntil("the master is healthy", TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
         return process;
     }
 
@@ -107,11 +107,11 @@ class TwoProcessesTest {
         ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("volume", directory.path(), List.of(
                 "volume", "-ip=" + HOST, "-port=" + volumePorts.http(), "-dir=" + directory.resolve("data"),
                 "-mserver=" + master(), "-preStopSeconds=0")));
-        process.awaitUntil("the volume server is healthy", LIMIT, () -> http.get(volume() + "/healthz").status() == 200);
+        process.awaitUntil("the volume server is healthy", TIMEOUT, () -> http.get(volume() + "/healthz").status() == 200);
         return process;
     }
 
-    private void store(HttpFiles.Place place, byte[] content) throws Exception {
+    private void store(HttpFiles.Assignment place, byte[] content) throws Exception {
         assertThat(http.post(url(place), "application/octet-stream", content).status()).isEqualTo(201);
         assertThat(http.get(url(place)).body()).isEqualTo(content);
     }
@@ -124,7 +124,7 @@ class TwoProcessesTest {
         return HOST + ":" + volumePorts.http();
     }
 
-    private static String url(HttpFiles.Place place) {
+    private static String url(HttpFiles.Assignment place) {
         return place.url() + "/" + place.id();
     }
 }

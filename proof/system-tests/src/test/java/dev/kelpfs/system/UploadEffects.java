@@ -33,7 +33,7 @@ record UploadEffects(String name, List<Option> options) {
     /** Checks the effect. */
     interface Effect {
         /** Returns a description of the mismatch, or an empty string if there is none. */
-        String fault(Stored stored) throws IOException;
+        String mismatch(Stored stored) throws IOException;
     }
 
     /**
@@ -42,7 +42,7 @@ record UploadEffects(String name, List<Option> options) {
      * @param response the response to a plain GET
      * @param ttl the two TTL bytes of the on-disk record, as {@code count * 256 + unit}
      */
-    record Stored(UploadDraft draft, FullResponse answer, int ttl) {}
+    record Stored(UploadDraft draft, FullResponse response, int ttl) {}
 
     static final List<UploadEffects> TABLE = List.of(
             of("ts", draft -> draft.query.put("ts", Long.toString(TIME)), header("Last-Modified", "Tue, 14 Nov 2023 22:13:20 GMT")),
@@ -79,19 +79,19 @@ record UploadEffects(String name, List<Option> options) {
 
     private static Effect header(String name, String expected) {
         return stored -> {
-            String found = stored.answer.header(name);
+            String found = stored.response.header(name);
             return found.equals(expected) ? "" : name + " is \"" + found + "\", expected \"" + expected + "\"";
         };
     }
 
     private static void gzip(UploadDraft draft) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(draft.content);
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
-        draft.sent = packed.toByteArray();
+        draft.sent = compressed.toByteArray();
         draft.fileHeaders.put("Content-Encoding", "gzip");
     }
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * ports.
  */
 final class VolumeCluster implements AutoCloseable {
-    static final Duration LIMIT = Await.LONGEST;
+    static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final String HOST = "127.0.0.1";
 
     private final TestDirectory directory;
@@ -62,7 +62,7 @@ final class VolumeCluster implements AutoCloseable {
             VolumeCluster.hang(process());
         }
 
-        void goOn() {
+        void resume() {
             process().signal(Signal.CONT);
         }
 
@@ -72,8 +72,8 @@ final class VolumeCluster implements AutoCloseable {
                     "volume", "-ip=" + HOST, "-port=" + ports.http(), "-dir=" + data(), "-rack=" + rack, "-max=100",
                     "-mserver=" + master(), "-preStopSeconds=0")));
             process = started;
-            started.awaitUntil(name + " is healthy", LIMIT, () -> http.get(address() + "/healthz").status() == 200);
-            started.awaitUntil(name + " is registered", LIMIT, () -> http.get(master() + "/dir/status").text().contains(address()));
+            started.awaitUntil(name + " is healthy", TIMEOUT, () -> http.get(address() + "/healthz").status() == 200);
+            started.awaitUntil(name + " is registered", TIMEOUT, () -> http.get(master() + "/dir/status").text().contains(address()));
         }
     }
 
@@ -96,7 +96,7 @@ final class VolumeCluster implements AutoCloseable {
                     "filer", "-ip=" + HOST, "-port=" + ports.http(), "-defaultStoreDir=" + directory.resolve("names"),
                     "-master=" + master())));
             process = started;
-            started.awaitUntil("the filer is healthy", LIMIT, () -> http.get(address() + "/healthz").status() == 200);
+            started.awaitUntil("the filer is healthy", TIMEOUT, () -> http.get(address() + "/healthz").status() == 200);
         }
     }
 
@@ -104,7 +104,7 @@ final class VolumeCluster implements AutoCloseable {
     static void hang(ManagedProcess process) throws InterruptedException {
         process.signal(Signal.STOP);
         Path tasks = Path.of("/proc", Long.toString(process.pid()), "task");
-        Await.until("process " + process.pid() + " is stopped", LIMIT, () -> {
+        Await.until("process " + process.pid() + " is stopped", TIMEOUT, () -> {
             try (Stream<Path> all = Files.list(tasks)) {
                 return all.allMatch(VolumeCluster::isStopped);
             }
@@ -135,14 +135,14 @@ final class VolumeCluster implements AutoCloseable {
         arguments.addAll(List.of(flags));
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), arguments));
         master = started;
-        started.awaitUntil("the master is healthy", LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        started.awaitUntil("the master is healthy", TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
     }
 
     Filer startFiler() throws InterruptedException {
-        Filer made = new Filer();
-        filer = made;
-        made.start();
-        return made;
+        Filer created = new Filer();
+        filer = created;
+        created.start();
+        return created;
     }
 
     Server startServer(String name, String rack) throws InterruptedException {
@@ -176,7 +176,7 @@ final class VolumeCluster implements AutoCloseable {
     }
 
     /** Assigns a file id; returns empty on 503. */
-    Optional<HttpFiles.Place> tryAssign(String replication) throws IOException, InterruptedException {
+    Optional<HttpFiles.Assignment> tryAssign(String replication) throws IOException, InterruptedException {
         return http.tryAssign(master(), "?replication=" + replication);
     }
 

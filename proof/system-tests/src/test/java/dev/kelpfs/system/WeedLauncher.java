@@ -22,10 +22,10 @@ final class WeedLauncher {
     /** The startup caches for this build, created on first use so that servers start as fast as they do for users. */
     private static final class Caches {
         static {
-            for (String command : List.of("server", "version")) make(command);
+            for (String command : List.of("server", "version")) create(command);
         }
 
-        private static void make(String command) {
+        private static void create(String command) {
             ProcessBuilder help = new ProcessBuilder(program(), command, "-h");
             help.environment().put(DIST, BUILT.toString());
             help.environment().put("KELP_AOT", "make");
@@ -38,7 +38,7 @@ final class WeedLauncher {
             }
         }
 
-        static void areThere() {}
+        static void ensureCreated() {}
     }
 
     /** Returns a plan that runs {@code ./weed <arguments>} in {@code directory} and writes its log there. */
@@ -72,7 +72,7 @@ final class WeedLauncher {
      */
     static Optional<String> dist() {
         if (System.getenv(DIST) != null || !Files.isDirectory(BUILT)) return Optional.empty();
-        if (TRAIN_AOT_CACHES) Caches.areThere();
+        if (TRAIN_AOT_CACHES) Caches.ensureCreated();
         return Optional.of(BUILT.toString());
     }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * same ports.
  */
 final class WeedServer implements AutoCloseable {
-    static final Duration START_LIMIT = Await.LONGEST;
-    static final Duration STOP_LIMIT = Await.LONGEST;
+    static final Duration START_TIMEOUT = Await.MAX_TIMEOUT;
+    static final Duration STOP_TIMEOUT = Await.MAX_TIMEOUT;
     private static final String HOST = "127.0.0.1";
 
     private final TestDirectory directory;
@@ -50,9 +50,9 @@ final class WeedServer implements AutoCloseable {
         arguments.addAll(extra);
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("server", directory.path(), arguments));
         process = started;
-        started.awaitUntil("the volume server is healthy", START_LIMIT, () -> http.get(volume() + "/healthz").status() == 200);
-        started.awaitUntil("the master is healthy", START_LIMIT, () -> http.get(master() + "/cluster/healthz").status() == 200);
-        if (hasFiler) started.awaitUntil("the filer is healthy", START_LIMIT, () -> http.get(filer() + "/healthz").status() == 200);
+        started.awaitUntil("the volume server is healthy", START_TIMEOUT, () -> http.get(volume() + "/healthz").status() == 200);
+        started.awaitUntil("the master is healthy", START_TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        if (hasFiler) started.awaitUntil("the filer is healthy", START_TIMEOUT, () -> http.get(filer() + "/healthz").status() == 200);
         return this;
     }
 

@@ -23,7 +23,7 @@ final class WgetClient implements RealClient {
     @Override
     public Optional<String> missing() {
         // Other wget implementations, such as BusyBox's, lack the required options.
-        return ClientSite.says("GNU Wget ", "wget", "-V") ? Optional.empty() : Optional.of("GNU wget is not installed (Debian: wget)");
+        return ClientSite.outputStartsWith("GNU Wget ", "wget", "-V") ? Optional.empty() : Optional.of("GNU wget is not installed (Debian: wget)");
     }
 
     @Override
@@ -51,7 +51,7 @@ final class WgetClient implements RealClient {
 
     private static void download(ClientSite site) throws Exception {
         Path file = site.file(BYTES);
-        String url = site.place();
+        String url = site.newFileUrl();
         site.put(url, Files.readAllBytes(file));
         Path got = site.target();
         wget(site, "-O", got.toString(), url);
@@ -60,7 +60,7 @@ final class WgetClient implements RealClient {
 
     private static void resumes(ClientSite site) throws Exception {
         Path file = site.file(BYTES);
-        String url = site.place();
+        String url = site.newFileUrl();
         byte[] content = Files.readAllBytes(file);
         site.put(url, content);
         Path got = site.target();
@@ -71,7 +71,7 @@ final class WgetClient implements RealClient {
 
     private static void complete(ClientSite site) throws Exception {
         Path file = site.file(BYTES);
-        String url = site.place();
+        String url = site.newFileUrl();
         site.put(url, Files.readAllBytes(file));
         Path got = Files.copy(file, site.target());
         wget(site, "-c", "-O", got.toString(), url);
@@ -79,7 +79,7 @@ final class WgetClient implements RealClient {
     }
 
     private static void storedName(ClientSite site) throws Exception {
-        String url = site.place();
+        String url = site.newFileUrl();
         byte[] content = "some words".getBytes(StandardCharsets.US_ASCII);
         site.form(url, "a letter.txt", content, "text/plain");
         Path directory = site.target().getParent();
@@ -88,7 +88,7 @@ final class WgetClient implements RealClient {
     }
 
     private static void newer(ClientSite site) throws Exception {
-        String url = site.place();
+        String url = site.newFileUrl();
         site.put(url + "?ts=1700000000", "old".getBytes(StandardCharsets.US_ASCII));
         Path directory = site.target().getParent();
         Path got = directory.resolve(url.substring(url.lastIndexOf('/') + 1));
@@ -104,12 +104,12 @@ final class WgetClient implements RealClient {
 
     private static void uploads(ClientSite site) throws Exception {
         Path file = site.file(100_000);
-        String url = site.place();
+        String url = site.newFileUrl();
         wget(site, "-O", "/dev/null", "--post-file=" + file, "--header=Content-Type: application/octet-stream", url);
-        site.stored(url, file);
+        site.assertStored(url, file);
         Path other = site.file(100_000);
         wget(site, "-O", "/dev/null", "--method=PUT", "--body-file=" + other, url);
-        site.stored(url, other);
+        site.assertStored(url, other);
         wget(site, "-O", "/dev/null", "--method=DELETE", url);
         assertThat(site.get(url).status()).isEqualTo(404);
     }

@@ -22,7 +22,7 @@ final class WriteLoad {
     private final String master;
     private final Ledger ledger;
     private final List<Thread> clients = new ArrayList<>();
-    private final AtomicBoolean troubleExpected = new AtomicBoolean();
+    private final AtomicBoolean failuresExpected = new AtomicBoolean();
     private final AtomicLong acknowledged = new AtomicLong();
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
 
@@ -54,7 +54,7 @@ final class WriteLoad {
      * or change.
      */
     void expectFailures() {
-        troubleExpected.set(true);
+        failuresExpected.set(true);
     }
 
     void awaitEnd() throws InterruptedException {
@@ -67,7 +67,7 @@ final class WriteLoad {
         try {
             while (errors.isEmpty()) step(random, own);
         } catch (IOException failed) {
-            if (!troubleExpected.get()) errors.add(failed.toString());
+            if (!failuresExpected.get()) errors.add(failed.toString());
         } catch (AssertionError wrong) {
             errors.add(wrong.toString());
         } catch (InterruptedException interrupted) {
@@ -76,10 +76,10 @@ final class WriteLoad {
     }
 
     private void step(SplittableRandom random, List<Ledger.Entry> own) throws IOException, InterruptedException {
-        int dice = random.nextInt(100);
-        boolean change = dice < OVERWRITE_PERCENT + DELETE_PERCENT && !own.isEmpty();
+        int roll = random.nextInt(100);
+        boolean change = roll < OVERWRITE_PERCENT + DELETE_PERCENT && !own.isEmpty();
         if (!change) {
-            Optional<HttpFiles.Place> place = http.tryAssign(master);
+            Optional<HttpFiles.Assignment> place = http.tryAssign(master);
             if (place.isEmpty()) return;
             Ledger.Entry entry = ledger.open(place.get());
             store(entry, random);
@@ -87,7 +87,7 @@ final class WriteLoad {
             return;
         }
         Ledger.Entry entry = own.get(random.nextInt(own.size()));
-        if (dice < OVERWRITE_PERCENT) {
+        if (roll < OVERWRITE_PERCENT) {
             store(entry, random);
         } else {
             entry.begin(Optional.empty());
@@ -103,23 +103,23 @@ final class WriteLoad {
         String url = entry.place().url() + "/" + entry.place().id();
         entry.begin(Optional.of(content));
         byte[] bytes = content.bytes();
-        FullResponse answer = random.nextBoolean()
+        FullResponse response = random.nextBoolean()
                 ? http.post(url, "application/octet-stream", bytes)
                 : http.postForm(url, "photo.bin", "application/octet-stream", bytes);
-        expect(201, answer);
+        expect(201, response);
         entry.acknowledge();
         acknowledged.incrementAndGet();
     }
 
     /** Returns a random file size: mostly small, occasionally too large to be written on the event loop. */
     private static int length(SplittableRandom random) {
-        int dice = random.nextInt(100);
-        if (dice < 70) return random.nextInt(1, 4 << 10);
-        if (dice < 97) return random.nextInt(1, 80 << 10);
+        int roll = random.nextInt(100);
+        if (roll < 70) return random.nextInt(1, 4 << 10);
+        if (roll < 97) return random.nextInt(1, 80 << 10);
         return random.nextInt(1, 1 << 20);
     }
 
-    private static void expect(int status, FullResponse answer) throws IOException {
-        if (answer.status() != status) throw new IOException("expected " + status + ", got " + answer);
+    private static void expect(int status, FullResponse response) throws IOException {
+        if (response.status() != status) throw new IOException("expected " + status + ", got " + response);
     }
 }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Polls for a condition instead of sleeping, returning as soon as it holds or a timeout expires. */
 public final class Await {
     /** The longest timeout that a test may request. */
-    public static final Duration LONGEST = Duration.ofMinutes(2);
+    public static final Duration MAX_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final long FIRST_PAUSE_MILLIS = 2;
-    private static final long MAX_PAUSE_MILLIS = 100;
+    private static final long INITIAL_BACKOFF_MILLIS = 2;
+    private static final long MAX_BACKOFF_MILLIS = 100;
 
     private Await() {}
 
@@ -24,18 +24,18 @@ public final class Await {
      * @throws AssertionError if the condition does not hold within the timeout
      * @throws IllegalArgumentException if the timeout exceeds {@link #MAX_TIMEOUT}
      */
-    public static void until(String what, Duration limit, Callable<Boolean> condition) throws InterruptedException {
-        value(what, limit, () -> condition.call() ? Optional.of(true) : Optional.empty());
+    public static void until(String description, Duration timeout, Callable<Boolean> condition) throws InterruptedException {
+        value(description, timeout, () -> condition.call() ? Optional.of(true) : Optional.empty());
     }
 
     /** Like {@link #until}, but returns the probe's value as soon as it has one. */
-    public static <T> T value(String what, Duration limit, Callable<Optional<T>> probe) throws InterruptedException {
-        if (limit.compareTo(LONGEST) > 0) throw new IllegalArgumentException("timeout " + limit + " exceeds the maximum of " + LONGEST);
+    public static <T> T value(String description, Duration timeout, Callable<Optional<T>> probe) throws InterruptedException {
+        if (timeout.compareTo(MAX_TIMEOUT) > 0) throw new IllegalArgumentException("timeout " + timeout + " exceeds the maximum of " + MAX_TIMEOUT);
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
-        long pauseMillis = FIRST_PAUSE_MILLIS;
+        long backoffMillis = INITIAL_BACKOFF_MILLIS;
         @Nullable Exception last = null;
-        boolean over = false;
+        boolean timedOut = false;
         while (true) {
             try {
                 Optional<T> found = probe.call();
@@ -46,13 +46,13 @@ public final class Await {
             } catch (Exception notYet) {
                 last = notYet;
             }
-            if (over) break;
-            Thread.sleep(pauseMillis);
-            pauseMillis = Math.min(MAX_PAUSE_MILLIS, pauseMillis * 2);
+            if (timedOut) break;
+            Thread.sleep(backoffMillis);
+            backoffMillis = Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 2);
             // Probe once more after the timeout, because the machine may have been suspended during the wait.
-            over = ticker.since(start).compareTo(limit) >= 0;
+            timedOut = ticker.since(start).compareTo(timeout) >= 0;
         }
         String detail = last == null ? "" : "; the last attempt failed with " + last;
-        throw new AssertionError("timed out after " + limit.toMillis() + " ms waiting until " + what + detail, last);
+        throw new AssertionError("timed out after " + timeout.toMillis() + " ms waiting until " + description + detail, last);
     }
 }

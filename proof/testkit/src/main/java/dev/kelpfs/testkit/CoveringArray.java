@@ -37,7 +37,7 @@ public final class CoveringArray {
         List<int[]> rows = new ArrayList<>();
         while (!missing.isEmpty()) {
             int[] best = null;
-            long most = 0;
+            long maxCovered = 0;
             for (int i = 0; i < CANDIDATES; i++) {
                 int[] row = random.ints(levels.length, 0, Integer.MAX_VALUE).toArray();
                 for (int factor = 0; factor < levels.length; factor++) row[factor] %= levels[factor];
@@ -45,8 +45,8 @@ public final class CoveringArray {
                 row[first.factor] = first.value;
                 row[first.otherFactor] = first.otherValue;
                 long covered = missing.stream().filter(pair -> pair.isIn(row)).count();
-                if (covered > most) best = row;
-                most = Math.max(most, covered);
+                if (covered > maxCovered) best = row;
+                maxCovered = Math.max(maxCovered, covered);
             }
             int[] chosen = requireNonNull(best);
             rows.add(chosen);

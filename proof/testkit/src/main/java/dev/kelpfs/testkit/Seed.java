@@ -18,10 +18,10 @@ public record Seed(long value) {
      *
      * @throws NumberFormatException if the property is set but is not a number
      */
-    public static Seed announced(String user) {
+    public static Seed announced(String label) {
         String configured = System.getProperty(PROPERTY, "");
         Seed seed = new Seed(configured.isEmpty() ? new SecureRandom().nextLong() : Long.decode(configured));
-        System.out.println(user + ": seed " + seed + " (reproduce with -D" + PROPERTY + "=" + seed.value + ")");
+        System.out.println(label + ": seed " + seed + " (reproduce with -D" + PROPERTY + "=" + seed.value + ")");
         return seed;
     }
 

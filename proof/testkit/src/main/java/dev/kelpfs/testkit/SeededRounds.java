@@ -32,9 +32,9 @@ public final class SeededRounds {
     static final Duration BUDGET = Duration.ofSeconds(12);
 
     private static final int THREADS = 2;
-    private static final int MIN_PART = 10;
+    private static final int MIN_ROUNDS_DIVISOR = 10;
 
-    private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
+    private static final ThreadMXBean THREAD_BEAN = ManagementFactory.getThreadMXBean();
 
     private SeededRounds() {}
 
@@ -53,25 +53,25 @@ public final class SeededRounds {
      * @return the number of completed rounds
      * @throws AssertionError wrapping the failure of the first round that failed
      */
-    public static long run(String user, long rounds, Round round) {
-        return run(user, rounds, THREADS, BUDGET, round);
+    public static long run(String testName, long rounds, Round round) {
+        return run(testName, rounds, THREADS, BUDGET, round);
     }
 
     /** Like {@link #run(String, long, Round)}, but on one thread, for rounds that must not run concurrently. */
-    public static long runInTurn(String user, long rounds, Round round) {
-        return run(user, rounds, 1, BUDGET, round);
+    public static long runSequentially(String testName, long rounds, Round round) {
+        return run(testName, rounds, 1, BUDGET, round);
     }
 
-    static long run(String user, long most, int threadCount, Duration budget, Round round) {
-        Seed seed = Seed.announced(user);
+    static long run(String testName, long maxRounds, int threadCount, Duration budget, Round round) {
+        Seed seed = Seed.announced(testName);
         String only = System.getProperty(ROUND_PROPERTY, "");
         if (!only.isEmpty()) {
-            one(seed, Long.parseLong(only), round);
+            runRound(seed, Long.parseLong(only), round);
             return 1;
         }
         Duration soak = Duration.ofMinutes(Long.getLong(MINUTES_PROPERTY, 0));
-        long rounds = Long.getLong(ROUNDS_PROPERTY, most);
-        long always = Long.getLong(ROUNDS_PROPERTY, (most + MIN_PART - 1) / MIN_PART);
+        long rounds = Long.getLong(ROUNDS_PROPERTY, maxRounds);
+        long minRounds = Long.getLong(ROUNDS_PROPERTY, (maxRounds + MIN_ROUNDS_DIVISOR - 1) / MIN_ROUNDS_DIVISOR);
         AtomicLong spentNanos = new AtomicLong();
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
@@ -82,30 +82,30 @@ public final class SeededRounds {
             threads.add(Thread.ofPlatform().start(() -> {
                 while (failure.get() == null) {
                     long number = next.getAndIncrement();
-                    boolean over = soak.isZero()
-                            ? number >= rounds || (number >= always && spentNanos.get() >= budget.toNanos())
+                    boolean isDone = soak.isZero()
+                            ? number >= rounds || (number >= minRounds && spentNanos.get() >= budget.toNanos())
                             : ticker.since(start).compareTo(soak) > 0;
-                    if (over) {
+                    if (isDone) {
                         next.decrementAndGet();
                         return;
                     }
-                    long before = PROCESSOR.getCurrentThreadCpuTime();
+                    long before = THREAD_BEAN.getCurrentThreadCpuTime();
                     try {
-                        one(seed, number, round);
+                        runRound(seed, number, round);
                     } catch (AssertionError failed) {
                         failure.compareAndSet(null, failed);
                     }
-                    spentNanos.addAndGet(PROCESSOR.getCurrentThreadCpuTime() - before);
+                    spentNanos.addAndGet(THREAD_BEAN.getCurrentThreadCpuTime() - before);
                 }
             }));
         }
         for (Thread thread : threads) join(thread);
         if (failure.get() != null) throw failure.get();
-        System.out.println(user + ": " + next + " rounds");
+        System.out.println(testName + ": " + next + " rounds");
         return next.get();
     }
 
-    private static void one(Seed seed, long number, Round round) {
+    private static void runRound(Seed seed, long number, Round round) {
         try {
             round.run(seed.derive(number));
         } catch (Throwable failed) {

@@ -47,8 +47,8 @@ public final class TestDirectories implements ParameterResolver, AfterEachCallba
         @Override
         public void close() {
             // Store lookups include parent contexts, so the key contains the test's id.
-            boolean inside = test.getStore(NAMESPACE).get(FAILED_IN + test.getUniqueId()) != null;
-            if (inside || failed(test)) directory.keep();
+            boolean childFailed = test.getStore(NAMESPACE).get(FAILED_IN + test.getUniqueId()) != null;
+            if (childFailed || failed(test)) directory.keep();
             directory.close();
         }
     }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * failed, in which case its path is printed instead. {@link TestDirectories} automates this for JUnit tests.
  */
 public final class TestDirectory implements AutoCloseable {
-    private static final int MAX_TRIES = 50;
-    private static final long PAUSE_NANOS = 20_000_000;
+    private static final int MAX_ATTEMPTS = 50;
+    private static final long RETRY_DELAY_NANOS = 20_000_000;
 
     private final Path path;
     private final AtomicBoolean kept = new AtomicBoolean();
@@ -70,13 +70,13 @@ public final class TestDirectory implements AutoCloseable {
      * directory that was just emptied.
      */
     private void deleteAll() throws IOException {
-        for (int tries = 1;; tries++) {
+        for (int attempt = 1;; attempt++) {
             try {
                 Files.walkFileTree(path, new Deleter());
                 return;
             } catch (DirectoryNotEmptyException written) {
-                if (tries == MAX_TRIES) throw written;
-                LockSupport.parkNanos(PAUSE_NANOS);
+                if (attempt == MAX_ATTEMPTS) throw written;
+                LockSupport.parkNanos(RETRY_DELAY_NANOS);
             }
         }
     }

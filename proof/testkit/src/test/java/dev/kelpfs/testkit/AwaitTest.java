@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class AwaitTest {
     @Test
-    void comesBackWithTheValueOnceItIsThere() throws Exception {
+    void returnsValueOnceAvailable() throws Exception {
         AtomicInteger tries = new AtomicInteger();
         String value = Await.value("three tries", Duration.ofSeconds(30),
                 () -> tries.incrementAndGet() < 3 ? Optional.empty() : Optional.of("there"));
@@ -20,20 +20,20 @@ class AwaitTest {
     }
 
     @Test
-    void saysWhatWasAwaitedAndWhatWentWrongLast() {
+    void timeoutReportsConditionAndLastError() {
         assertThatThrownBy(() -> Await.until("pigs fly", Duration.ofMillis(20), () -> {
             throw new IOException("no wings");
         })).isInstanceOf(AssertionError.class).hasMessageContaining("pigs fly").hasRootCauseMessage("no wings");
     }
 
     @Test
-    void triesOnceEvenWithoutTime() throws Exception {
+    void triesOnceWithZeroTimeout() throws Exception {
         Await.until("true is true", Duration.ZERO, () -> true);
     }
 
     @Test
-    void refusesLimitsThatHideHangs() {
-        assertThatThrownBy(() -> Await.until("x", Await.LONGEST.plusNanos(1), () -> true))
+    void rejectsExcessiveTimeout() {
+        assertThatThrownBy(() -> Await.until("x", Await.MAX_TIMEOUT.plusNanos(1), () -> true))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -13,14 +13,14 @@ class SeedTest {
     }
 
     @Test
-    void derivedSeedsDifferFromEachOtherAndAreStable() {
+    void derivedSeedsAreDistinctAndStable() {
         Set<Seed> seen = new HashSet<>();
         for (int i = 0; i < 10_000; i++) seen.add(new Seed(42).derive(i));
         assertThat(seen).hasSize(10_000).contains(new Seed(42).derive(77));
     }
 
     @Test
-    void thePropertyFixesTheSeed() {
+    void systemPropertyFixesSeed() {
         String before = System.getProperty(Seed.PROPERTY);
         try {
             System.setProperty(Seed.PROPERTY, "0x10");

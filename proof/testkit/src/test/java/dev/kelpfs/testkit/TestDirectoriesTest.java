@@ -15,29 +15,29 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Runs test classes that fail on purpose and checks which of their directories remain. */
 class TestDirectoriesTest {
-    private static final Map<String, Path> GIVEN = new TreeMap<>();
+    private static final Map<String, Path> DIRECTORIES = new TreeMap<>();
     private static boolean deliberate;
 
     @AfterEach
-    void tidyUp() {
-        GIVEN.values().forEach(path -> path.toFile().delete());
-        GIVEN.clear();
+    void cleanUp() {
+        DIRECTORIES.values().forEach(path -> path.toFile().delete());
+        DIRECTORIES.clear();
     }
 
     @Test
-    void keepsWhatBelongsToAFailureAndNothingElse() {
+    void keepsOnlyDirectoriesOfFailedTests() {
         run(Mixed.class);
-        assertThat(GIVEN.get("passing")).doesNotExist();
-        assertThat(GIVEN.get("skipped")).doesNotExist();
-        assertThat(GIVEN.get("failing")).isDirectory();
-        assertThat(GIVEN.get("class")).as("class-level directory, after one test failed").isDirectory();
+        assertThat(DIRECTORIES.get("passing")).doesNotExist();
+        assertThat(DIRECTORIES.get("skipped")).doesNotExist();
+        assertThat(DIRECTORIES.get("failing")).isDirectory();
+        assertThat(DIRECTORIES.get("class")).as("class-level directory, after one test failed").isDirectory();
     }
 
     @Test
-    void deletesWhatBelongsToSuccess() {
+    void deletesDirectoriesOfPassingTests() {
         run(Good.class);
-        assertThat(GIVEN.get("class")).doesNotExist();
-        assertThat(GIVEN.get("passing")).doesNotExist();
+        assertThat(DIRECTORIES.get("class")).doesNotExist();
+        assertThat(DIRECTORIES.get("passing")).doesNotExist();
     }
 
     private static void run(Class<?> tests) {
@@ -53,23 +53,23 @@ class TestDirectoriesTest {
     static class Mixed {
         @BeforeAll
         static void before(TestDirectory directory) {
-            GIVEN.put("class", directory.path());
+            DIRECTORIES.put("class", directory.path());
         }
 
         @Test
         void passing(TestDirectory directory) {
-            GIVEN.put("passing", directory.path());
+            DIRECTORIES.put("passing", directory.path());
         }
 
         @Test
         void skipped(TestDirectory directory) {
-            GIVEN.put("skipped", directory.path());
+            DIRECTORIES.put("skipped", directory.path());
             assumeThat(deliberate).isFalse();
         }
 
         @Test
         void failing(TestDirectory directory) {
-            GIVEN.put("failing", directory.path());
+            DIRECTORIES.put("failing", directory.path());
             assertThat(deliberate).isFalse();
         }
     }
@@ -78,12 +78,12 @@ class TestDirectoriesTest {
     static class Good {
         @BeforeAll
         static void before(TestDirectory directory) {
-            GIVEN.put("class", directory.path());
+            DIRECTORIES.put("class", directory.path());
         }
 
         @Test
         void passing(TestDirectory directory) {
-            GIVEN.put("passing", directory.path());
+            DIRECTORIES.put("passing", directory.path());
         }
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 class TestDirectoryTest {
     @Test
-    void closeDeletesEverythingAlsoWhatWasMadeReadOnly() throws Exception {
+    void closeDeletesEverythingIncludingReadOnlyDirectories() throws Exception {
         TestDirectory directory = TestDirectory.create("delete me");
         Path deep = Files.createDirectories(directory.resolve("a/b"));
         Files.writeString(deep.resolve("file"), "x");
@@ -19,7 +19,7 @@ class TestDirectoryTest {
     }
 
     @Test
-    void keepKeeps() {
+    void keepPreventsDeletion() {
         TestDirectory directory = TestDirectory.create("keep me");
         directory.keep();
         directory.close();
@@ -29,7 +29,7 @@ class TestDirectoryTest {
 
     @Test
     @ExtendWith(TestDirectories.class)
-    void theExtensionNamesTheDirectoryAfterTheTest(TestDirectory directory) {
+    void extensionNamesDirectoryAfterTest(TestDirectory directory) {
         assertThat(directory.path().getFileName().toString()).contains("TestDirectoryTest", "extensionNamesDir");
         assertThat(directory.path()).isDirectory();
     }

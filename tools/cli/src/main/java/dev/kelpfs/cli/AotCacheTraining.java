@@ -31,18 +31,18 @@ import java.util.stream.Collectors;
  * <p>Arguments: {@code server <empty directory>} or {@code tools}.
  */
 public final class AotCacheTraining {
-    private static final int GRPC_DISTANCE = 10_000;
-    private static final int HIGHEST_PORT = 65_535;
-    private static final int PORT_TRIES = 100;
+    private static final int GRPC_PORT_OFFSET = 10_000;
+    private static final int MAX_PORT = 65_535;
+    private static final int MAX_PORT_ATTEMPTS = 100;
     private static final int MASTERS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private AotCacheTraining() {}
 
     public static void main(String[] arguments) throws Exception {
-        boolean known = (arguments.length == 2 && arguments[0].equals("server"))
+        boolean isValid = (arguments.length == 2 && arguments[0].equals("server"))
                 || (arguments.length == 1 && arguments[0].equals("tools"));
-        if (!known) throw new IllegalArgumentException("expected arguments: server <empty directory>, or tools");
+        if (!isValid) throw new IllegalArgumentException("expected arguments: server <empty directory>, or tools");
         Thread.ofPlatform().daemon().start(AotCacheTraining::exitAfterTimeout);
         try {
             if (arguments[0].equals("server")) {
@@ -83,17 +83,17 @@ public final class AotCacheTraining {
         int gatewayPort = ports.get(MASTERS + 2);
         List<Integer> masters = ports.subList(0, MASTERS);
         String single = directory.resolve("single").toString();
-        Running alone = new Running(List.of(
+        RunningServer allInOne = new RunningServer(List.of(
                 "server", "-s3", "-ip=localhost", "-dir=" + single, "-master.port=" + masters.getFirst(), "-volume.port=" + volumePort,
                 "-filer.port=" + filerPort, "-s3.port=" + gatewayPort, "-volume.preStopSeconds=0"));
         try {
             new AotTrainingClient(masters.getFirst()).run();
-            AotTrainingClient.useNames(filerPort, gatewayPort);
+            AotTrainingClient.usePaths(filerPort, gatewayPort);
             AotTrainingLoad.useFiles(new AotTrainingClient(masters.getFirst()));
-            AotTrainingLoad.useNames(filerPort);
-            AotTrainingLoad.useNames(gatewayPort);
+            AotTrainingLoad.usePaths(filerPort);
+            AotTrainingLoad.usePaths(gatewayPort);
         } finally {
-            alone.stop();
+            allInOne.stop();
         }
         String peers = masters.stream().map(port -> "localhost:" + port).collect(Collectors.joining(","));
         List<String> volume = List.of(
@@ -104,29 +104,29 @@ public final class AotCacheTraining {
             String own = directory.resolve("m" + port).toString();
             members.put(port, List.of("master", "-ip=localhost", "-mdir=" + own, "-port=" + port, "-peers=" + peers));
         }
-        together(members, volume);
+        runCluster(members, volume);
         // Restart on the same directories to load the code that reads logs and volumes.
-        together(members, volume);
+        runCluster(members, volume);
         // Exercise the normal startup steps that training stubs out. Signals no longer matter at this point.
         new TextFiles();
-        new ProcessSignals().take(() -> { });
+        new ProcessSignals().install(() -> { });
     }
 
     /**
      * Runs the masters, keyed by port, and a volume server that stops last. The leader stops first, to trigger a
      * failover.
      */
-    private static void together(Map<Integer, List<String>> masters, List<String> volume) throws Exception {
-        Map<Integer, Running> members = new LinkedHashMap<>();
-        masters.forEach((port, line) -> members.put(port, new Running(line)));
-        Running volumes = new Running(volume);
+    private static void runCluster(Map<Integer, List<String>> masters, List<String> volume) throws Exception {
+        Map<Integer, RunningServer> members = new LinkedHashMap<>();
+        masters.forEach((port, line) -> members.put(port, new RunningServer(line)));
+        RunningServer volumes = new RunningServer(volume);
         try {
             for (int port : masters.keySet()) new AotTrainingClient(port).run();
             int leader = new AotTrainingClient(masters.keySet().iterator().next()).leaderPort();
             requireNonNull(members.remove(leader)).stop();
             for (int port : members.keySet()) new AotTrainingClient(port).run();
         } finally {
-            for (Running member : members.values()) member.stop();
+            for (RunningServer member : members.values()) member.stop();
             volumes.stop();
         }
     }
@@ -139,12 +139,12 @@ public final class AotCacheTraining {
     /** Returns free HTTP ports whose gRPC ports are also free. */
     private static List<Integer> freePorts(int count) throws IOException {
         Set<Integer> found = new LinkedHashSet<>();
-        for (int i = 0; i < PORT_TRIES && found.size() < count; i++) {
+        for (int i = 0; i < MAX_PORT_ATTEMPTS && found.size() < count; i++) {
             try (ServerSocket first = new ServerSocket(0)) {
                 int port = first.getLocalPort();
-                boolean low = port > GRPC_DISTANCE && port + GRPC_DISTANCE > HIGHEST_PORT;
-                int candidate = low ? port - GRPC_DISTANCE : port;
-                if (isFree(low ? candidate : candidate + GRPC_DISTANCE)) found.add(candidate);
+                boolean low = port > GRPC_PORT_OFFSET && port + GRPC_PORT_OFFSET > MAX_PORT;
+                int candidate = low ? port - GRPC_PORT_OFFSET : port;
+                if (isFree(low ? candidate : candidate + GRPC_PORT_OFFSET)) found.add(candidate);
             }
         }
         if (found.size() < count) throw new IOException("could not find " + count + " free ports whose gRPC port (+10000) is also free");
@@ -160,12 +160,12 @@ public final class AotCacheTraining {
     }
 
     /** An in-process server that runs until it is stopped. */
-    private static final class Running {
-        private final Switch signals = new Switch();
+    private static final class RunningServer {
+        private final ManualSignals signals = new ManualSignals();
         private final ExecutorService own = Executors.newSingleThreadExecutor();
         private final Future<ExitCode> run;
 
-        Running(List<String> line) {
+        RunningServer(List<String> line) {
             run = own.submit(() -> new Weed(Commands.all(), context(signals)).run(line));
             own.shutdown();
         }
@@ -178,11 +178,11 @@ public final class AotCacheTraining {
     }
 
     /** Signals that are raised only programmatically. */
-    private static final class Switch implements Signals {
+    private static final class ManualSignals implements Signals {
         private final CountDownLatch stopping = new CountDownLatch(1);
 
         @Override
-        public boolean take(Runnable reload) {
+        public boolean install(Runnable reload) {
             // Leave INT and TERM at their defaults: they abort the training run, which has nothing worth saving.
             return true;
         }

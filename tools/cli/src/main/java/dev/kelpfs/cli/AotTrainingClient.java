@@ -14,9 +14,9 @@ final class AotTrainingClient {
     private static final int ROUNDS = 40;
 
     private static final int ATTEMPTS = 3;
-    private static final int NAMES = 10;
-    private static final int CONNECT_TRIES = 200;
-    private static final int PAUSE_MILLIS = 50;
+    private static final int PATHS = 10;
+    private static final int MAX_CONNECT_ATTEMPTS = 200;
+    private static final int RETRY_DELAY_MILLIS = 50;
     private static final int FILE_BYTES = 1024;
     private static final Pattern FILE_ID = Pattern.compile("\"fid\":\"([^\"]+)\"");
     private static final Pattern LEADER = Pattern.compile("\"Leader\":\"[^\"]*?:([0-9]+)");
@@ -34,9 +34,9 @@ final class AotTrainingClient {
             try {
                 useFiles();
                 return;
-            } catch (IOException hungUp) {
+            } catch (IOException failure) {
                 // On a busy machine, the leader may change and connections may time out.
-                last = hungUp;
+                last = failure;
             }
         }
         throw last;
@@ -53,10 +53,10 @@ final class AotTrainingClient {
     }
 
     /** Stores, lists, reads and deletes some files by path, both on the filer and as S3 objects. */
-    static void useNames(int filerPort, int gatewayPort) throws IOException, InterruptedException {
+    static void usePaths(int filerPort, int gatewayPort) throws IOException, InterruptedException {
         try (TrainingConnection filer = connect(filerPort); TrainingConnection gateway = connect(gatewayPort)) {
             gateway.call("PUT", "/training", "", "");
-            for (int i = 0; i < NAMES; i++) {
+            for (int i = 0; i < PATHS; i++) {
                 for (TrainingConnection server : List.of(filer, gateway)) {
                     server.call("PUT", "/training/" + i, "Content-Type: application/octet-stream\r\n", "x".repeat(FILE_BYTES));
                     server.call("GET", "/training/" + i, "", "");
@@ -71,13 +71,13 @@ final class AotTrainingClient {
     /** Connects as soon as the server, which is starting on another thread, is listening. */
     private static TrainingConnection connect(int port) throws IOException, InterruptedException {
         IOException last = new IOException("nothing is listening on port " + port);
-        for (int i = 0; i < CONNECT_TRIES; i++) {
+        for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {
             try {
                 return new TrainingConnection(port);
             } catch (IOException notYet) {
                 last = notYet;
             }
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(RETRY_DELAY_MILLIS);
         }
         throw last;
     }
@@ -97,7 +97,7 @@ final class AotTrainingClient {
     /** Returns the leader's HTTP port. */
     int leaderPort() throws IOException, InterruptedException {
         try (TrainingConnection master = new TrainingConnection(masterPort)) {
-            return Integer.parseInt(ask(master, "/cluster/status", LEADER));
+            return Integer.parseInt(requestUntilMatch(master, "/cluster/status", LEADER));
         }
     }
 
@@ -105,17 +105,17 @@ final class AotTrainingClient {
      * Repeats a request until the response matches the pattern, because the leader can change at any time on a busy
      * machine.
      */
-    private static String ask(TrainingConnection master, String path, Pattern wanted) throws IOException, InterruptedException {
-        String answer = master.call("GET", path, "", "");
-        for (int i = 0; i < CONNECT_TRIES && !wanted.matcher(answer).find(); i++) {
-            Thread.sleep(PAUSE_MILLIS);
-            answer = master.call("GET", path, "", "");
+    private static String requestUntilMatch(TrainingConnection master, String path, Pattern expected) throws IOException, InterruptedException {
+        String response = master.call("GET", path, "", "");
+        for (int i = 0; i < MAX_CONNECT_ATTEMPTS && !expected.matcher(response).find(); i++) {
+            Thread.sleep(RETRY_DELAY_MILLIS);
+            response = master.call("GET", path, "", "");
         }
-        return find(wanted, answer);
+        return find(expected, response);
     }
 
     private static void round(TrainingConnection master, TrainingConnection volume, int number) throws IOException, InterruptedException {
-        String id = ask(master, "/dir/assign", FILE_ID);
+        String id = requestUntilMatch(master, "/dir/assign", FILE_ID);
         master.call("GET", "/dir/lookup?volumeId=" + id.substring(0, id.indexOf(',')), "", "");
         String content = "x".repeat(FILE_BYTES);
         if (number % 2 == 0) {
@@ -134,14 +134,14 @@ final class AotTrainingClient {
     /** Retries until the server, which is starting on another thread, assigns an id. */
     private String firstAssign() throws IOException, InterruptedException {
         IOException last = new IOException("the master did not assign a file id");
-        for (int i = 0; i < CONNECT_TRIES; i++) {
+        for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {
             try (TrainingConnection master = new TrainingConnection(masterPort)) {
-                String answer = master.call("GET", "/dir/assign", "", "");
-                if (FILE_ID.matcher(answer).find()) return answer;
+                String response = master.call("GET", "/dir/assign", "", "");
+                if (FILE_ID.matcher(response).find()) return response;
             } catch (IOException notYet) {
                 last = notYet;
             }
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(RETRY_DELAY_MILLIS);
         }
         throw last;
     }

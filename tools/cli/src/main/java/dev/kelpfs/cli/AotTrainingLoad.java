@@ -21,7 +21,7 @@ final class AotTrainingLoad {
     /** The launcher sets the optimizing compiler's threshold to 7,000 calls, and compilation lags by a few seconds. */
     private static final int REQUESTS = 12_000;
     /** Time limit per request type. A slow machine collects less profile data but still finishes. */
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(40);
     private static final int CONNECTIONS = 8;
     private static final String CONTENT = "x".repeat(1024);
     private static final String BINARY = "Content-Type: application/octet-stream\r\n";
@@ -51,7 +51,7 @@ final class AotTrainingLoad {
     }
 
     /** Uploads and reads files by path, either on a filer or as objects in a bucket. */
-    static void useNames(int port) throws InterruptedException, ExecutionException {
+    static void usePaths(int port) throws InterruptedException, ExecutionException {
         int stored = repeat(port, REQUESTS, (server, number) -> server.succeeds("PUT", path(number), BINARY, CONTENT));
         repeat(port, stored, (server, number) -> server.succeeds("GET", path(number), "", ""));
     }
@@ -65,8 +65,8 @@ final class AotTrainingLoad {
      *
      * @param firstIds the first id of each assigned range of consecutive keys
      */
-    private static String file(List<String> firsts, int number) {
-        String id = firsts.get(number % CONNECTIONS);
+    private static String file(List<String> firstIds, int number) {
+        String id = firstIds.get(number % CONNECTIONS);
         int comma = id.indexOf(',');
         int cookie = id.length() - 8;
         long key = HexFormat.fromHexDigitsToLong(id, comma + 1, cookie) + number / CONNECTIONS;
@@ -90,7 +90,7 @@ final class AotTrainingLoad {
                 senders.add(threads.submit(() -> {
                     int number = first;
                     try (TrainingConnection connection = new TrainingConnection(port)) {
-                        for (; number < limit && ticker.since(start).compareTo(LIMIT) < 0; number += CONNECTIONS) {
+                        for (; number < limit && ticker.since(start).compareTo(TIME_LIMIT) < 0; number += CONNECTIONS) {
                             if (!request.succeeds(connection, number)) failures.incrementAndGet();
                         }
                     }

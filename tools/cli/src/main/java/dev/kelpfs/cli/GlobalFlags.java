@@ -14,13 +14,13 @@ final class GlobalFlags {
             Flag.text("stderrthreshold", "ERROR", "always log messages of this severity or higher to stderr"),
             Flag.text("logdir", "", "directory for log files; empty disables file logging"),
             Flag.text("log_backtrace_at", "", "dump a stack trace when logging from this file:line")
-                    .later("stack traces at a given line; -v=1 adds stack traces to all errors"),
+                    .ignored("stack traces at a given line; -v=1 adds stack traces to all errors"),
             Flag.unsigned("log_max_size_mb", 1800, "rotate a log file when it reaches this size"),
             Flag.integer("log_max_files", 5, "number of log files to keep per severity"),
             Flag.integer("log_rotate_hours", 168, "rotate a log file when it reaches this age"),
             Flag.toggle("log_json", false, "log one JSON object per line"),
             Flag.toggle("log_compress", false, "gzip rotated log files")
-                    .later("compression of rotated log files; they are left uncompressed"),
+                    .ignored("compression of rotated log files; they are left uncompressed"),
             Flag.text("config_dir", "", "directory to search first for .toml files")));
 
     private GlobalFlags() {}

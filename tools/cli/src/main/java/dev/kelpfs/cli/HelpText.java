@@ -66,21 +66,21 @@ final class HelpText {
         Optional<Command> topic = commands.stream().filter(each -> each.name().equals(topics.getFirst())).findFirst();
         if (topic.isEmpty()) {
             List<String> names = commands.stream().map(Command::name).toList();
-            String near = SpellingSuggestion.of(topics.getFirst(), names).map(name -> " Did you mean " + name + "?").orElse("");
-            err.println("Unknown help topic \"" + topics.getFirst() + "\"." + near + " Run 'weed help'.");
+            String suggestion = SpellingSuggestion.of(topics.getFirst(), names).map(name -> " Did you mean " + name + "?").orElse("");
+            err.println("Unknown help topic \"" + topics.getFirst() + "\"." + suggestion + " Run 'weed help'.");
             return ExitCode.USAGE;
         }
         explain(topic.get(), showsAll, out, err);
         return ExitCode.OK;
     }
 
-    static String notBuilt(Command command) {
+    static String unsupportedMessage(Command command) {
         return "weed " + command.name() + " is not supported in this release: " + command.summary() + ". Run 'weed help' for the available commands.";
     }
 
     private void explain(Command command, boolean showsAll, PrintStream out, PrintStream err) {
-        if (!command.isBuilt()) {
-            out.println(notBuilt(command));
+        if (!command.isSupported()) {
+            out.println(unsupportedMessage(command));
             return;
         }
         out.print("Usage: weed " + example(command) + "\n\n" + description(command));
@@ -108,7 +108,7 @@ final class HelpText {
         });
         if (!showsAll) return text.append("\nRun 'weed help command' for details on a command, or 'weed help -all' to list everything.\n").toString();
         text.append("\nNot supported yet\n");
-        commands.stream().filter(command -> !command.isBuilt()).forEach(command -> append(text, command));
+        commands.stream().filter(command -> !command.isSupported()).forEach(command -> append(text, command));
         return text.append('\n').append(globalFlags()).append("\nRun 'weed help command' for details on a command.\n").toString();
     }
 

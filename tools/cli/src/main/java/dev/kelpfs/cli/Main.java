@@ -38,8 +38,8 @@ public final class Main {
         return new ProcessContext(
                 environment,
                 System.in,
-                utf8(progress.beside(new FileOutputStream(FileDescriptor.out))),
-                utf8(progress.beside(err)),
+                utf8(progress.wrap(new FileOutputStream(FileDescriptor.out))),
+                utf8(progress.wrap(err)),
                 terminals,
                 progress,
                 files,

@@ -18,7 +18,7 @@ final class ProcessSignals implements Signals {
     private final CountDownLatch stopping = new CountDownLatch(1);
 
     @Override
-    public boolean take(Runnable reload) {
+    public boolean install(Runnable reload) {
         for (String stop : new String[] {"INT", "TERM", "ALRM"}) handle(stop, this::stopOrHalt);
         return handle("HUP", reload);
     }
@@ -63,14 +63,14 @@ final class ProcessSignals implements Signals {
                 }
             };
             Object proxy = Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler}, calls);
-            Object taken = signal.getConstructor(String.class).newInstance(name);
-            Object before = signal.getMethod("handle", signal, handler).invoke(null, taken, proxy);
-            return before != handler.getField("SIG_IGN").get(null);
-        } catch (InvocationTargetException refused) {
+            Object instance = signal.getConstructor(String.class).newInstance(name);
+            Object previous = signal.getMethod("handle", signal, handler).invoke(null, instance, proxy);
+            return previous != handler.getField("SIG_IGN").get(null);
+        } catch (InvocationTargetException reserved) {
             // The JVM or the OS reserves this signal, so it keeps its default action.
             return true;
-        } catch (ReflectiveOperationException gone) {
-            throw new IllegalStateException("sun.misc.Signal is not available in this Java runtime; JDK 25 is required", gone);
+        } catch (ReflectiveOperationException missing) {
+            throw new IllegalStateException("sun.misc.Signal is not available in this Java runtime; JDK 25 is required", missing);
         }
     }
 }

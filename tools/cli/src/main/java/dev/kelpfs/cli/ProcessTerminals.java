@@ -30,8 +30,8 @@ final class ProcessTerminals implements Terminals {
         @SuppressWarnings("restricted")
         private static @Nullable MethodHandle link() {
             Linker linker = Linker.nativeLinker();
-            FunctionDescriptor form = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
-            return linker.defaultLookup().find("isatty").map(at -> linker.downcallHandle(at, form)).orElse(null);
+            FunctionDescriptor descriptor = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
+            return linker.defaultLookup().find("isatty").map(at -> linker.downcallHandle(at, descriptor)).orElse(null);
         }
     }
 }

@@ -25,12 +25,12 @@ record UnsupportedCommand(String name, String summary) implements Command {
     }
 
     @Override
-    public boolean isBuilt() {
+    public boolean isSupported() {
         return false;
     }
 
     @Override
     public ExitCode run(Invocation invocation) throws StartException {
-        throw new StartException(HelpText.notBuilt(this));
+        throw new StartException(HelpText.unsupportedMessage(this));
     }
 }

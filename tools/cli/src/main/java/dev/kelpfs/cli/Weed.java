@@ -34,10 +34,10 @@ final class Weed {
     ExitCode run(List<String> arguments) {
         if (arguments.equals(List.of("--version")) || arguments.equals(List.of("-version"))) return run(List.of("version"));
         CommandLine globalLine = new CommandLine(GlobalFlags.TABLE, context.environment(), context.files());
-        Optional<String> optionsBehind = CommandLine.optionsFileIn(arguments);
-        return switch (globalLine.read(arguments, optionsBehind)) {
-            case ParseResult.HelpAsked _ -> usage(List.of(), help.usage());
-            case ParseResult.Refused(var lines) -> usage(lines, HelpText.globalFlags());
+        Optional<String> commandOptionsFile = CommandLine.optionsFileIn(arguments);
+        return switch (globalLine.read(arguments, commandOptionsFile)) {
+            case ParseResult.HelpRequested _ -> usage(List.of(), help.usage());
+            case ParseResult.Rejected(var lines) -> usage(lines, HelpText.globalFlags());
             case ParseResult.Parsed(var global, var rest) -> rest.isEmpty()
                     ? usage(List.of(), help.usage())
                     : runCommand(global, rest.getFirst(), rest.subList(1, rest.size()));
@@ -49,14 +49,14 @@ final class Weed {
         Optional<Command> found = find(name);
         if (found.isEmpty()) return usage(unknown(name), "");
         Command command = found.get();
-        if (!command.isBuilt()) return usage(List.of(HelpText.notBuilt(command)), "");
+        if (!command.isSupported()) return usage(List.of(HelpText.unsupportedMessage(command)), "");
         CommandLine line = new CommandLine(command.flags(), context.environment(), context.files());
         return switch (line.read(arguments)) {
-            case ParseResult.HelpAsked _ -> usage(List.of(), help.usage(command));
-            case ParseResult.Refused(var lines) -> usage(lines, help.usage(command));
+            case ParseResult.HelpRequested _ -> usage(List.of(), help.usage(command));
+            case ParseResult.Rejected(var lines) -> usage(lines, help.usage(command));
             case ParseResult.Parsed(var flags, var positionals) -> positionals.isEmpty() || command.takesArguments()
                     ? run(command, new Invocation(global, flags, positionals, context))
-                    : usage(List.of(surplus(command, positionals)), help.usage(command));
+                    : usage(List.of(unexpectedArguments(command, positionals)), help.usage(command));
         };
     }
 
@@ -64,7 +64,7 @@ final class Weed {
      * Returns the error for unexpected positional arguments. SeaweedFS ignores them along with all subsequent flags, so
      * {@code -filer false -dir=/data} starts a filer in /tmp.
      */
-    private static String surplus(Command command, List<String> arguments) {
+    private static String unexpectedArguments(Command command, List<String> arguments) {
         return "weed " + command.name() + " takes only flags, got \"" + String.join(" ", arguments) + "\"; write values as -name=value";
     }
 
@@ -81,9 +81,9 @@ final class Weed {
             if (!context.out().checkError()) return code;
             context.err().println("weed " + command.name() + ": failed to write to stdout; the output is incomplete");
             return code == ExitCode.OK ? ExitCode.FAILED : code;
-        } catch (StartException cannot) {
-            Throwable stack = invocation.global().integer("v") > 0 ? cannot : null;
-            LoggerFactory.getLogger(command.getClass()).error(Severity.FATAL_MARKER, cannot.getMessage(), stack);
+        } catch (StartException failure) {
+            Throwable stack = invocation.global().integer("v") > 0 ? failure : null;
+            LoggerFactory.getLogger(command.getClass()).error(Severity.FATAL_MARKER, failure.getMessage(), stack);
             return ExitCode.FATAL;
         }
     }
@@ -94,7 +94,7 @@ final class Weed {
 
     private List<String> unknown(String name) {
         List<String> names = commands.stream().map(Command::name).toList();
-        String hint = SpellingSuggestion.of(name, names).map(near -> "Did you mean " + near + "? ").orElse("");
+        String hint = SpellingSuggestion.of(name, names).map(suggestion -> "Did you mean " + suggestion + "? ").orElse("");
         return List.of("weed: unknown subcommand \"" + name + "\"", hint + "Run 'weed help' for the list of subcommands.");
     }
 

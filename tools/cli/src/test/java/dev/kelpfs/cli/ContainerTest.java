@@ -27,14 +27,14 @@ class ContainerTest {
     private static final Path SCRIPT = Path.of("").toAbsolutePath().getParent().getParent().resolve("container/entrypoint.sh");
 
     @TempDir
-    private static Path programs;
+    private static Path binDirectory;
 
     @BeforeAll
-    static void layOut() throws IOException {
-        Path weed = Files.writeString(programs.resolve("weed"), "#!/bin/sh\necho \"$*\"\ncase $* in shell*) cat ;; esac\n");
+    static void setUp() throws IOException {
+        Path weed = Files.writeString(binDirectory.resolve("weed"), "#!/bin/sh\necho \"$*\"\ncase $* in shell*) cat ;; esac\n");
         // Use a copy, because other users may not have access to the source directory.
-        Path script = Files.copy(SCRIPT, programs.resolve("entrypoint.sh"));
-        for (Path each : List.of(programs, weed, script)) Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path script = Files.copy(SCRIPT, binDirectory.resolve("entrypoint.sh"));
+        for (Path each : List.of(binDirectory, weed, script)) Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** Runs the entry point as a non-root user; as root, the script would change the owner of /data. */
@@ -42,10 +42,10 @@ class ContainerTest {
         boolean isRoot = System.getProperty("user.name").equals("root");
         assumeTrue(!isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")), "running as root requires setpriv (util-linux)");
         List<String> command = new ArrayList<>(isRoot ? List.of("setpriv", "--reuid=65534", "--clear-groups") : List.of());
-        command.addAll(List.of("sh", programs.resolve("entrypoint.sh").toString()));
+        command.addAll(List.of("sh", binDirectory.resolve("entrypoint.sh").toString()));
         command.addAll(Arrays.asList(arguments.split(" ")));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(programs.toFile()).redirectErrorStream(true);
-        builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(binDirectory.toFile()).redirectErrorStream(true);
+        builder.environment().put("PATH", binDirectory + ":" + System.getenv("PATH"));
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
@@ -65,18 +65,18 @@ class ContainerTest {
         "mini                         | mini -ip.bind=0.0.0.0 -dir=/data",
         "mini -dir=/other             | mini -ip.bind=0.0.0.0 -dir=/other",
         "s3 -filer=f:8888             | s3 -domainName= -key.file= -cert.file= -filer=f:8888"})
-    void aPartStartsWithItsFlags(String arguments, String expected) throws Exception {
+    void startsComponentWithDefaultFlags(String arguments, String expected) throws Exception {
         assertThat(run(arguments, Map.of())).isEqualTo("-logtostderr=true " + expected);
         List<String> words = Arrays.asList(expected.split(" "));
         for (Command command : Commands.all()) {
-            if (!command.isBuilt() || !command.name().equals(words.getFirst())) continue;
+            if (!command.isSupported() || !command.name().equals(words.getFirst())) continue;
             CommandLine line = new CommandLine(command.flags(), Map.of(), file -> Optional.empty());
             assertThat(line.read(words.subList(1, words.size()))).isInstanceOf(ParseResult.Parsed.class);
         }
     }
 
     @Test
-    void theShellReadsItsCommandAndOtherCommandsComeThrough() throws Exception {
+    void pipesShellCommandAndPassesOtherCommandsThrough() throws Exception {
         assertThat(run("shell volume.list -v", Map.of("SHELL_MASTER", "m:9333")))
                 .isEqualTo("shell -cluster= -filer= -filerGroup= -master=m:9333 -options=\nvolume.list -v");
         assertThat(run("version", Map.of())).isEqualTo("version");

@@ -44,7 +44,7 @@ public final class FakeWorld {
         ProgressScreen progress = new ProgressScreen(print(err), () -> onTerminal, progressTicker);
         return new ProcessContext(
                 environment, new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
-                stdoutIsFull ? full() : print(out), print(progress.beside(err)), _ -> onTerminal, progress, files, () -> disk,
+                stdoutIsFull ? full() : print(out), print(progress.wrap(err)), _ -> onTerminal, progress, files, () -> disk,
                 InstantSource.system(), ticker,
                 () -> new SplittableRandom(1), Optional.of(home), Path.of("/tmp"), () -> "10.0.0.7",
                 new NoSignals());
@@ -78,7 +78,7 @@ public final class FakeWorld {
 
     private static final class NoSignals implements Signals {
         @Override
-        public boolean take(Runnable reload) {
+        public boolean install(Runnable reload) {
             return true;
         }
 

@@ -27,7 +27,7 @@ class FilerToolsTest {
     }
 
     @Test
-    void aTreeIsCopiedAndReadBack(TestDirectory directory) throws Exception {
+    void copiesTreeAndReadsItBack(TestDirectory directory) throws Exception {
         Path source = Files.createDirectories(directory.resolve("photos"));
         Files.createDirectories(source.resolve("empty"));
         byte[] content = new Seed(5).bytes(100_000);

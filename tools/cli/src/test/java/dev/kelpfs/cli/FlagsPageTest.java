@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class FlagsPageTest {
     private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/flags.md");
 
-    private static final String HEAD = """
+    private static final String HEADER = """
             # Flags and configuration keys
 
             Generated from the declarations in the code and verified by `FlagsPageTest`. In order of precedence, a value
@@ -34,17 +34,17 @@ class FlagsPageTest {
             """;
 
     @Test
-    void thePageAgreesWithTheDeclarations() throws IOException {
+    void pageMatchesDeclarations() throws IOException {
         String expected = page();
         if ("1".equals(System.getenv("KELP_WRITE_DOCS"))) Files.writeString(PAGE, expected);
         assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to regenerate the page").isEqualTo(expected);
     }
 
     private static String page() {
-        StringBuilder page = new StringBuilder(HEAD);
+        StringBuilder page = new StringBuilder(HEADER);
         append(page, "Global flags", "These flags go before the command.", GlobalFlags.TABLE);
         for (Command command : Commands.all()) {
-            if (command.isBuilt() && command.flags().flags().size() > 1) {
+            if (command.isSupported() && command.flags().flags().size() > 1) {
                 append(page, "weed " + command.name(), sentence(command.summary()), command.flags());
             }
         }
@@ -81,10 +81,10 @@ class FlagsPageTest {
 
     private static String text(FeatureStatus status) {
         return switch (status) {
-            case FeatureStatus.Works _ -> "";
-            case FeatureStatus.Later _ -> " (not supported)";
+            case FeatureStatus.Supported _ -> "";
+            case FeatureStatus.Ignored _ -> " (not supported)";
             case FeatureStatus.Unneeded _ -> " (no effect)";
-            case FeatureStatus.Refused _ -> " (rejected)";
+            case FeatureStatus.Rejected _ -> " (rejected)";
         };
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code weed} launcher script with a fake JDK and a fake Maven that only record their arguments. */
 class LauncherTest {
-    private static final long LIMIT_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     @TempDir
     private Path directory;
@@ -31,10 +31,10 @@ class LauncherTest {
     private Path jdk;
     private Path tools;
 
-    private record Ended(int code, String output) {}
+    private record Result(int code, String output) {}
 
     @BeforeEach
-    void layOut() throws IOException {
+    void setUp() throws IOException {
         root = Files.createDirectories(directory.resolve("a checkout"));
         Files.copy(Path.of("../../weed"), root.resolve("weed"));
         Files.createDirectories(root.resolve("tools/cli/src/main"));
@@ -94,15 +94,15 @@ class LauncherTest {
         return builder;
     }
 
-    private static Ended end(Process process) throws IOException, InterruptedException {
+    private static Result awaitExit(Process process) throws IOException, InterruptedException {
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
-        return new Ended(process.exitValue(), output);
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        return new Result(process.exitValue(), output);
     }
 
-    private Ended run(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
-        return end(start(environment, arguments));
+    private Result run(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
+        return awaitExit(start(environment, arguments));
     }
 
     private List<String> trace() throws IOException {
@@ -125,18 +125,18 @@ class LauncherTest {
     }
 
     @Test
-    void aMissingOrOldJdkIsNamedAndHowToGetOne() throws Exception {
-        Ended missing = run(Map.of("KELP_JAVA_HOME", "/nowhere"), "version");
+    void reportsMissingOrOldJdkWithInstallHint() throws Exception {
+        Result missing = run(Map.of("KELP_JAVA_HOME", "/nowhere"), "version");
         assertThat(missing.code()).isEqualTo(1);
         assertThat(missing.output()).contains("needs a JDK 25", "KELP_JAVA_HOME: /nowhere has no bin/java", "adoptium");
         Path old = jdk("old", "17.0.1", "echo never");
-        Ended tooOld = run(Map.of("KELP_JAVA_HOME", old.toString()), "version");
+        Result tooOld = run(Map.of("KELP_JAVA_HOME", old.toString()), "version");
         assertThat(tooOld.code()).isEqualTo(1);
         assertThat(tooOld.output()).contains(old + " is Java 17.0.1").doesNotContain("never");
     }
 
     @Test
-    void looksAtJavaHomeThenAtThePath() throws Exception {
+    void searchesJavaHomeThenPath() throws Exception {
         Path other = jdk("other", "25", "echo other");
         Map<String, String> home = Map.of("KELP_JAVA_HOME", "", "JAVA_HOME", other.toString(), "KELP_DIST", dist().toString());
         assertThat(run(home, "version").output()).isEqualTo("other\n");
@@ -146,15 +146,15 @@ class LauncherTest {
     }
 
     @Test
-    void becomesTheJavaProcessSoThatExitCodesAndSignalsReachIt() throws Exception {
+    void execsJavaToPropagateExitCodesAndSignals() throws Exception {
         Process process = start(Map.of("KELP_DIST", dist().toString(), "JAVA_EXIT", "7"), "server", "-dir=a b", "");
-        Ended ended = end(process);
-        assertThat(ended.code()).isEqualTo(7);
-        assertThat(ended.output()).startsWith("pid " + process.pid() + "\n").endsWith("arg server\narg -dir=a b\narg \n");
+        Result result = awaitExit(process);
+        assertThat(result.code()).isEqualTo(7);
+        assertThat(result.output()).startsWith("pid " + process.pid() + "\n").endsWith("arg server\narg -dir=a b\narg \n");
     }
 
     @Test
-    void usersOptionsComeBehindItsOwnAndTheKindOfCommandChoosesThose() throws Exception {
+    void userOptionsFollowPerCommandDefaults() throws Exception {
         Map<String, String> environment = Map.of("KELP_DIST", dist().toString(), "KELP_JAVA_OPTS", "-Xmx1g -Da=b");
         String server = run(environment, "-v=1", "server").output();
         assertThat(server).containsSubsequence(
@@ -164,7 +164,7 @@ class LauncherTest {
     }
 
     @Test
-    void aServerWithALargeHeapGetsALargerYoungGeneration() throws Exception {
+    void largeHeapGetsLargerYoungGeneration() throws Exception {
         String dist = dist().toString();
         Map<String, String> young = Map.of("-Xmx2000m", "200m", "-Da=b -Xmx3G", "307m", "-Xmx512m", "20m", "-Xmx2000000k", "20m",
                 "-Xmx4g -Xmx256m", "20m", "-Xmx08g", "20m", "-Xmxg", "20m", "-Xmx99999999999999999999m", "20m");
@@ -177,7 +177,7 @@ class LauncherTest {
     }
 
     @Test
-    void namesOfFilesAreInUtf8WhateverTheLocale() throws Exception {
+    void usesUtf8FileNamesInAnyLocale() throws Exception {
         String dist = dist().toString();
         for (String none : List.of("", "C", "POSIX")) {
             Map<String, String> environment = Map.of("KELP_DIST", dist, "LC_ALL", none, "LC_CTYPE", "", "LANG", "");
@@ -188,18 +188,18 @@ class LauncherTest {
     }
 
     @Test
-    void aGivenDistributionIsUsedAsItIs() throws Exception {
+    void usesExplicitDistributionAsIs() throws Exception {
         Path dist = dist();
         assertThat(run(Map.of("KELP_DIST", dist.toString()), "version").output()).contains("arg " + dist + "/lib/kelp.jar\n");
         assertThat(trace()).isEmpty();
         assertThat(root.resolve(".weed")).doesNotExist();
-        Ended wrong = run(Map.of("KELP_DIST", "/nowhere"), "version");
+        Result wrong = run(Map.of("KELP_DIST", "/nowhere"), "version");
         assertThat(wrong.code()).isEqualTo(1);
         assertThat(wrong.output()).contains("KELP_DIST is /nowhere");
     }
 
     @Test
-    void aGivenDistributionGetsACacheOnlyWhenAsked() throws Exception {
+    void cachesExplicitDistributionOnlyOnRequest() throws Exception {
         Map<String, String> make = Map.of("KELP_DIST", dist().toString(), "KELP_AOT", "make");
         assertThat(run(make, "server").output()).contains("-XX:AOTCache=");
         assertThat(run(make, "server").output()).contains("-XX:AOTCache=");
@@ -209,8 +209,8 @@ class LauncherTest {
     }
 
     @Test
-    void buildsOnceAndKeepsWhatARunningServerHolds() throws Exception {
-        Ended first = run(Map.of(), "version");
+    void buildsOnceAndKeepsOnlyBuildsInUse() throws Exception {
+        Result first = run(Map.of(), "version");
         assertThat(first.code()).isZero();
         assertThat(first.output()).contains("weed: building, once", "arg dev.kelpfs.cli.Main");
         awaitCaches();
@@ -224,7 +224,7 @@ class LauncherTest {
     }
 
     @Test
-    void theFirstCommandRunsWhileCachesForLaterOnesAreMade() throws Exception {
+    void createsCachesInBackgroundOnFirstRun() throws Exception {
         Path go = directory.resolve("go");
         Map<String, String> slow = Map.of("TRAINING_WAITS_FOR", go.toString());
         assertThat(run(slow, "version").output()).contains("being created in the background", "arg version").doesNotContain("AOTCache");
@@ -240,7 +240,7 @@ class LauncherTest {
     }
 
     @Test
-    void aCacheThatCannotBeMadeIsTriedAgainAnHourLater() throws Exception {
+    void retriesFailedCacheCreationAfterOneHour() throws Exception {
         run(Map.of("TRAINING_FAILS", "yes"), "version");
         awaitCaches();
         assertThat(run(Map.of(), "version").output()).contains("arg version").doesNotContain("background", "AOTCache");
@@ -263,12 +263,12 @@ class LauncherTest {
             Path lock = root.resolve(".weed").resolve(build).resolve(".lock");
             if (!Files.exists(lock)) continue;
             Process flock = new ProcessBuilder("flock", lock.toString(), "true").start();
-            assertThat(flock.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(flock.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
     }
 
     @Test
-    void threeTerminalsAtOnceBuildOnce() throws Exception {
+    void concurrentLaunchesBuildOnce() throws Exception {
         Path go = directory.resolve("go");
         List<Process> terminals = new ArrayList<>();
         List<Path> outputs = new ArrayList<>();
@@ -277,13 +277,13 @@ class LauncherTest {
                 outputs.add(directory.resolve("terminal" + i));
                 terminals.add(plan(Map.of("BUILD_WAITS_FOR", go.toString()), "server").redirectOutput(outputs.get(i).toFile()).start());
             }
-            Await.until("two wait for the third", Await.LONGEST, () -> count(outputs, "another terminal is at work") == 2);
-            Await.until("all report progress", Await.LONGEST, () -> count(outputs, "building, once: core (2 of 15)") == 3);
+            Await.until("two wait for the third", Await.MAX_TIMEOUT, () -> count(outputs, "another terminal is at work") == 2);
+            Await.until("all report progress", Await.MAX_TIMEOUT, () -> count(outputs, "building, once: core (2 of 15)") == 3);
         } finally {
             Files.createFile(go);
         }
         for (int i = 0; i < 3; i++) {
-            assertThat(end(terminals.get(i)).code()).isZero();
+            assertThat(awaitExit(terminals.get(i)).code()).isZero();
             assertThat(outputs.get(i)).content().contains("arg server");
         }
         awaitCaches();
@@ -300,34 +300,34 @@ class LauncherTest {
     }
 
     @Test
-    void aBuildThatFailsSaysWhyAndLeavesNothingBehind() throws Exception {
-        Ended ended = run(Map.of("BUILD_FAILS", "yes"), "version");
-        assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.output()).contains("[ERROR] no such symbol", "the build failed", "build.log");
+    void failedBuildReportsCauseAndCleansUp() throws Exception {
+        Result result = run(Map.of("BUILD_FAILS", "yes"), "version");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.output()).contains("[ERROR] no such symbol", "the build failed", "build.log");
         assertThat(builds()).isEmpty();
         assertThat(run(Map.of(), "version").code()).as("the next attempt rebuilds").isZero();
     }
 
     @Test
-    void sourcesThatChangeWhileTheyAreBuiltAreBuiltAgain() throws Exception {
-        Ended ended = run(Map.of("EDIT", "yes"), "version");
-        assertThat(ended.code()).isZero();
-        assertThat(ended.output()).contains("the sources changed during the build", "arg version");
+    void rebuildsIfSourcesChangeDuringBuild() throws Exception {
+        Result result = run(Map.of("EDIT", "yes"), "version");
+        assertThat(result.code()).isZero();
+        assertThat(result.output()).contains("the sources changed during the build", "arg version");
         assertThat(trace().stream().filter("built"::equals)).hasSize(2);
         assertThat(builds()).hasSize(1);
         assertThat(run(Map.of(), "version").output()).doesNotContain("building");
     }
 
     @Test
-    void aMissingMavenIsNamed() throws Exception {
+    void reportsMissingMaven() throws Exception {
         Path few = Files.createDirectories(directory.resolve("few"));
         for (String tool : "dirname readlink find cksum sort tr mkdir flock cat date head".split(" ")) {
             Path real = Stream.of("/usr/bin/", "/bin/").map(place -> Path.of(place + tool)).filter(Files::exists).findFirst()
                     .orElseThrow();
             Files.createSymbolicLink(few.resolve(tool), real);
         }
-        Ended ended = run(Map.of("PATH", few.toString()), "version");
-        assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.output()).contains("Maven is missing", "apt install maven");
+        Result result = run(Map.of("PATH", few.toString()), "version");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.output()).contains("Maven is missing", "apt install maven");
     }
 }

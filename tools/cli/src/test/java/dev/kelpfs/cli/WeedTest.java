@@ -19,7 +19,7 @@ class WeedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-h", "--help", "-v=1"})
-    void withoutASubCommandItShowsTheList(String argument) {
+    void listsCommandsWithoutSubcommand(String argument) {
         ExitCode code = argument.isEmpty() ? run() : run(argument);
         assertThat(code).isEqualTo(ExitCode.USAGE);
         assertThat(world.out()).isEmpty();
@@ -39,11 +39,11 @@ class WeedTest {
     @Test
     void eachCommandBelongsToOneTask() {
         assertThat(HelpText.tasks().values().stream().flatMap(List::stream))
-                .containsExactlyInAnyOrderElementsOf(Commands.all().stream().filter(Command::isBuilt).map(Command::name).toList());
+                .containsExactlyInAnyOrderElementsOf(Commands.all().stream().filter(Command::isSupported).map(Command::name).toList());
     }
 
     @Test
-    void helpOfAServerFitsAScreenAndSaysHowToSeeTheRest() {
+    void serverHelpFitsOneScreenAndPointsToFullHelp() {
         for (Command command : Commands.all()) {
             List<String> known = command.flags().flags().stream().map(Flag::name).toList();
             assertThat(known).as(command.name()).containsAll(command.commonFlags());
@@ -56,14 +56,14 @@ class WeedTest {
     }
 
     @Test
-    void helpOfACommandPutsTextOnStdoutAndFlagsOnStderr() {
+    void commandHelpPrintsTextToStdoutAndFlagsToStderr() {
         assertThat(run("help", "volume", "-all")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).startsWith("Usage: weed volume ");
         assertThat(world.err()).startsWith("  -compactionMBps int\n").contains("  -max string\n").doesNotContain("-options");
     }
 
     @Test
-    void wrongHelpTopicsAreNamed() {
+    void reportsUnknownHelpTopics() {
         for (String[] line : List.of(new String[] {"help", "volumes"}, new String[] {"help", "help"},
                 new String[] {"help", "volume", "master"})) {
             assertThat(run(line)).isEqualTo(ExitCode.USAGE);
@@ -73,13 +73,13 @@ class WeedTest {
     }
 
     @Test
-    void anUnknownSubCommandNamesTheNearest() {
+    void unknownSubcommandSuggestsClosestMatch() {
         assertThat(run("sever")).isEqualTo(ExitCode.USAGE);
         assertThat(world.err()).startsWith("weed: unknown subcommand \"sever\"\n").contains("Did you mean server?", "weed help");
     }
 
     @Test
-    void everySubCommandOfTheReferenceIsKnown() {
+    void recognizesEverySeaweedSubcommand() {
         for (String name : List.of("mini", "admin", "worker", "s3", "iam", "webdav", "sftp", "mount",
                 "fuse", "mq.broker", "mq.agent", "mq.kafka.gateway", "filer.copy",
                 "filer.cat", "filer.meta.tail", "filer.meta.scan", "backup", "filer.backup", "filer.meta.backup", "filer.sync",
@@ -92,7 +92,7 @@ class WeedTest {
     }
 
     @Test
-    void aWrongFlagBringsTheMessageFirstThenExampleFlagsAndDescription() {
+    void unknownFlagPrintsErrorThenUsage() {
         assertThat(run("server", "-volume.prot=1")).isEqualTo(ExitCode.USAGE);
         assertThat(world.err()).startsWith(
                 "flag provided but not defined: -volume.prot\ndid you mean -volume.port?\nExample: weed server ");
@@ -101,20 +101,20 @@ class WeedTest {
     }
 
     @Test
-    void helpOfACommandByFlagIsAUsageError() {
+    void helpFlagIsUsageError() {
         assertThat(run("master", "-h")).isEqualTo(ExitCode.USAGE);
         assertThat(world.err()).startsWith("Example: weed master ").contains("  -mdir string", "'weed help master -all'");
         assertThat(world.out()).isEmpty();
     }
 
     @Test
-    void globalFlagsStandInFrontOfTheSubCommandOnly() {
+    void globalFlagsMustPrecedeSubcommand() {
         assertThat(run("-v=1", "version")).isEqualTo(ExitCode.OK);
         assertThat(run("version", "-v=1")).isEqualTo(ExitCode.USAGE);
     }
 
     @Test
-    void aGlobalFlagThatMakesNoSenseIsAUsageError() {
+    void invalidGlobalFlagIsUsageError() {
         assertThat(run("-stderrthreshold=LOUD", "version")).isEqualTo(ExitCode.USAGE);
         assertThat(run("-vmodule=Topology", "version")).isEqualTo(ExitCode.USAGE);
         assertThat(run("-log_max_files=0", "version")).isEqualTo(ExitCode.USAGE);
@@ -122,7 +122,7 @@ class WeedTest {
     }
 
     @Test
-    void versionIsOneLineForScriptsWithTwoBlanksForTheUnknownCommit() {
+    void versionIsOneLineWithEmptyCommitField() {
         assertThat(run("version")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).matches("version 30GB 4\\.44  [a-z]+ [a-z0-9]+\n");
         assertThat(run("--version")).isEqualTo(ExitCode.OK);
@@ -135,14 +135,14 @@ class WeedTest {
      * its directory.
      */
     @Test
-    void argumentsThatNobodyReadsAreRefused() {
+    void rejectsUnexpectedArguments() {
         assertThat(run("shell", "lock; volume.vacuum")).isEqualTo(ExitCode.USAGE);
         assertThat(run("server", "-filer", "false", "-dir=/data")).isEqualTo(ExitCode.USAGE);
         assertThat(world.err()).contains("takes only flags, got \"lock; volume.vacuum\"", "got \"false -dir=/data\"");
     }
 
     @Test
-    void whatCannotWriteItsOutputFails() {
+    void failsIfStdoutIsNotWritable() {
         world.stdoutIsFull = true;
         world.in = "help";
         assertThat(run("shell", "-master=localhost:1")).isEqualTo(ExitCode.FAILED);
@@ -151,13 +151,13 @@ class WeedTest {
     }
 
     @Test
-    void aStartThatFailsIsOneFatalLine() {
+    void startupFailureLogsOneFatalLine() {
         assertThat(run("master", "-port=70000")).isEqualTo(ExitCode.FATAL);
         assertThat(world.err()).matches("F\\d{4} [\\d:.]+ Weed\\.java:\\d+ -port must be between 1 and 65535, got 70000\n");
     }
 
     @Test
-    void withVerbosityItBringsItsStack() {
+    void verboseStartupFailureIncludesStackTrace() {
         assertThat(run("-v=1", "master", "-port=70000")).isEqualTo(ExitCode.FATAL);
         assertThat(world.err()).contains("got 70000\n", "\tat dev.kelpfs.cli.server.");
     }

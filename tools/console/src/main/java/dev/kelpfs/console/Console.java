@@ -6,7 +6,7 @@ import dev.kelpfs.console.login.LoginSessions;
 import dev.kelpfs.console.page.Notices;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLayout;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.HttpException;
@@ -27,7 +27,7 @@ final class Console implements BlockingHandler {
     private final List<Page> pages;
     private final LoginSessions sessions;
     private final LoginPages logins;
-    private final ChangeRecords records;
+    private final AuditLog auditLog;
     private final Rules rules;
     private final InstantSource clock;
     private final Notices notices = new Notices();
@@ -42,20 +42,20 @@ final class Console implements BlockingHandler {
 
     /** Records user changes in the audit log. */
     @FunctionalInterface
-    interface ChangeRecords {
+    interface AuditLog {
         /**
          * Records one change.
          *
          * @param result {@code done}, or the failure reason
          */
-        void add(Visit visit, String result);
+        void add(PageContext context, String result);
     }
 
-    Console(List<Page> pages, LoginSessions sessions, LoginPages logins, ChangeRecords records, Rules rules, InstantSource clock) {
+    Console(List<Page> pages, LoginSessions sessions, LoginPages logins, AuditLog auditLog, Rules rules, InstantSource clock) {
         this.pages = List.copyOf(pages);
         this.sessions = sessions;
         this.logins = logins;
-        this.records = records;
+        this.auditLog = auditLog;
         this.rules = rules;
         this.clock = clock;
     }
@@ -64,69 +64,69 @@ final class Console implements BlockingHandler {
     public Response handle(Request request) throws IOException {
         rules.proxies.clean(request);
         String full = request.path();
-        if (!rules.prefix.isEmpty() && full.equals(rules.prefix)) return Visit.goOn(rules.prefix + "/");
+        if (!rules.prefix.isEmpty() && full.equals(rules.prefix)) return PageContext.redirect(rules.prefix + "/");
         String path = full.startsWith(rules.prefix + "/") ? full.substring(rules.prefix.length() + 1) : full.substring(1);
         if (!request.isRead() && !request.method().name().equals("POST")) throw new HttpException(405, "method not allowed: expected GET, HEAD or POST, got " + request.method());
-        if (!request.isRead()) requireOwnPage(request);
-        if (LoginPages.has(path)) return logins.answer(path, request);
+        if (!request.isRead()) requireOriginHeader(request);
+        if (LoginPages.has(path)) return logins.respond(path, request);
         Optional<LoginSession> session;
         try {
             session = sessions.of(request);
-        } catch (IOException silent) {
+        } catch (IOException unreachable) {
             return PageLayout.small(503, "Cannot verify your session", Html.of("""
                     <p class="problem" role="alert">Your session could not be verified because the identity provider is unreachable:
                     {}</p>
                     <p>Try again, or <a href="{}">log in with an access key</a>.</p>
-                    """, String.valueOf(silent.getMessage()), "./" + upFrom(path) + LoginPages.PATH));
+                    """, String.valueOf(unreachable.getMessage()), "./" + pathToRoot(path) + LoginPages.PATH));
         }
         if (session.isEmpty()) {
-            if (request.isRead() && !wantsData(request)) return Visit.goOn(upFrom(path) + LoginPages.PATH);
+            if (request.isRead() && !isScriptRequest(request)) return PageContext.redirect(pathToRoot(path) + LoginPages.PATH);
             throw new HttpException(401, "your session has expired; log in and try again");
         }
         if (path.equals("logout") && !request.isRead()) return logins.logout(session.get());
         Optional<Page> page = pages.stream().filter(each -> each.path().equals(path) && each.allowed().test(session.get())).findFirst();
         if (page.isEmpty()) {
             // Users without cluster permissions land on their bucket list.
-            if (path.isEmpty()) return Visit.goOn("buckets");
+            if (path.isEmpty()) return PageContext.redirect("buckets");
             return PageLayout.small(404, "Page not found", Html.of("<p><a href=\"{}\">Go to the home page</a></p>",
-                    "./" + upFrom(path)));
+                    "./" + pathToRoot(path)));
         }
-        return respond(new Visit(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
+        return respond(new PageContext(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
     }
 
     /** Returns the relative path from a request path's directory to the console root, where all pages are. */
-    private static String upFrom(String path) {
+    private static String pathToRoot(String path) {
         return "../".repeat((int) path.chars().filter(each -> each == '/').count());
     }
 
-    private Response respond(Visit visit, Page page) throws IOException {
+    private Response respond(PageContext context, Page page) throws IOException {
         try {
-            if (visit.isChange() && rules.isReadOnly) throw new HttpException(403,
+            if (context.isChange() && rules.isReadOnly) throw new HttpException(403,
                     "the console is read-only; it was started with -readOnly");
-            Response response = page.handler().to(visit);
-            if (!visit.change().isEmpty()) records.add(visit, "done");
+            Response response = page.handler().handle(context);
+            if (!context.change().isEmpty()) auditLog.add(context, "done");
             return response;
-        } catch (HttpException refused) {
-            return failed(visit, refused.status(), refused.reason());
-        } catch (EntryPathException wrong) {
-            return failed(visit, 400, String.valueOf(wrong.getMessage()));
+        } catch (HttpException rejected) {
+            return failed(context, rejected.status(), rejected.reason());
+        } catch (EntryPathException invalid) {
+            return failed(context, 400, String.valueOf(invalid.getMessage()));
         } catch (IOException failed) {
-            LOG.debug("{} {}", visit.request().method(), visit.request().path(), failed);
-            return failed(visit, 502, String.valueOf(failed.getMessage()));
+            LOG.debug("{} {}", context.request().method(), context.request().path(), failed);
+            return failed(context, 502, String.valueOf(failed.getMessage()));
         }
     }
 
-    private Response failed(Visit visit, int status, String reason) {
-        if (!visit.change().isEmpty()) records.add(visit, reason);
-        if (wantsData(visit.request())) return PageLayout.guarded(Response.error(status, reason));
-        return visit.show(status, visit.isChange() ? "Request failed" : "Cannot load this page", "", Html.of("""
+    private Response failed(PageContext context, int status, String reason) {
+        if (!context.change().isEmpty()) auditLog.add(context, reason);
+        if (isScriptRequest(context.request())) return PageLayout.withSecurityHeaders(Response.error(status, reason));
+        return context.show(status, context.isChange() ? "Request failed" : "Cannot load this page", "", Html.of("""
                 <p class="problem" role="alert">{}</p>
                 <p><a href="{}">Back</a></p>
-                """, reason, visit.request().header("referer").filter(from -> from.matches("https?://.*")).orElse("./")));
+                """, reason, context.request().header("referer").filter(from -> from.matches("https?://.*")).orElse("./")));
     }
 
     /** Returns whether the request comes from a script, which displays errors itself. */
-    private static boolean wantsData(Request request) {
+    private static boolean isScriptRequest(Request request) {
         return request.header("x-requested-with").isPresent();
     }
 
@@ -134,7 +134,7 @@ final class Console implements BlockingHandler {
      * Requires the origin headers that browsers send with every write request. The server has already rejected
      * cross-origin requests; this rejects those that omit the headers.
      */
-    private static void requireOwnPage(Request request) {
+    private static void requireOriginHeader(Request request) {
         if (request.header("origin").isPresent() || request.header("sec-fetch-site").isPresent()) return;
         throw new HttpException(403, "changes are only accepted from console pages; applications should use the S3 gateway or weed shell");
     }

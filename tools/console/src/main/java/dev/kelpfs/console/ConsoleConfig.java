@@ -35,7 +35,7 @@ public record ConsoleConfig(
      * @param providers identity providers that users can also log in with
      */
     public record Options(String urlPrefix, boolean isReadOnly, Optional<Login> login, List<ProviderLogin> providers) {
-        public static final Options USUAL = new Options("", false, Optional.empty(), List.of());
+        public static final Options DEFAULT = new Options("", false, Optional.empty(), List.of());
 
         public Options {
             providers = List.copyOf(providers);

@@ -3,7 +3,7 @@ package dev.kelpfs.console;
 import dev.kelpfs.console.bucket.BrowserUploads;
 import dev.kelpfs.console.bucket.BucketPages;
 import dev.kelpfs.console.bucket.BucketPolicy;
-import dev.kelpfs.console.bucket.BucketRights;
+import dev.kelpfs.console.bucket.BucketPermissions;
 import dev.kelpfs.console.bucket.ObjectList;
 import dev.kelpfs.console.bucket.ObjectPages;
 import dev.kelpfs.console.bucket.SettingsPage;
@@ -15,13 +15,13 @@ import dev.kelpfs.console.cluster.FlagsPage;
 import dev.kelpfs.console.cluster.OverviewPage;
 import dev.kelpfs.console.cluster.ServersPage;
 import dev.kelpfs.console.cluster.VolumesPage;
-import dev.kelpfs.console.copy.CopiesPage;
+import dev.kelpfs.console.copy.ReplicationPage;
 import dev.kelpfs.console.event.EventLog;
 import dev.kelpfs.console.event.EventPages;
 import dev.kelpfs.console.history.Measurements;
 import dev.kelpfs.console.login.LoginLinks;
 import dev.kelpfs.console.login.LoginSessions;
-import dev.kelpfs.console.login.WrongKeys;
+import dev.kelpfs.console.login.LoginThrottle;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.provider.ProviderLogins;
 import dev.kelpfs.console.provider.ProviderPages;
@@ -110,7 +110,7 @@ public final class ConsoleServer {
         List<ServerAddress> known = filers;
         if (known.isEmpty()) {
             try (RpcChannels channels = new RpcChannels(environment.rpc(), tls)) {
-                known = OtherServers.of(masters(config, channels, environment, START_WAIT), "filer");
+                known = ServerDiscovery.of(masters(config, channels, environment, START_WAIT), "filer");
             }
             if (known.isEmpty()) throw new IOException("no filer is registered with the masters, and the console requires one;" + " start one with weed filer");
         }
@@ -150,7 +150,7 @@ public final class ConsoleServer {
         Measurements measurements = server.addPart(Measurements.start(
                 environment, config.directory().map(directory -> directory.resolve("console-history")), 
                 new ClusterRequests(masters, server.channels(), cluster)::read, cluster::measure));
-        OtherServers others = new OtherServers(masters, environment.ticker());
+        ServerDiscovery others = new ServerDiscovery(masters, environment.ticker());
         UserStorage storage = server.addPart(new UserStorage(() -> config.gateway().get().or(others::gateway)));
         List<Page> pages = new ArrayList<>();
         pages.add(new OverviewPage(cluster, measurements.history()).page());
@@ -160,13 +160,13 @@ public final class ConsoleServer {
         RepairPages repairs = new RepairPages(masters, () -> cluster.view().health(), cluster::changed);
         pages.addAll(new JobPages(jobs, repairs::section).all());
         pages.add(repairs.changes());
-        ClusterFigures figures = new ClusterFigures(cluster, files);
-        BucketRights rights = new BucketRights(files);
-        pages.addAll(new BucketPages(storage, figures, rights).all());
-        pages.addAll(new SettingsPage(storage, figures, (session, command) -> jobs.finish(command, session.user()),
-                rights).all());
-        pages.addAll(new ObjectList(storage, rights).all());
-        pages.addAll(new ObjectPages(storage, config.publicGateway(), rights).all());
+        ClusterBucketStats stats = new ClusterBucketStats(cluster, files);
+        BucketPermissions permissions = new BucketPermissions(files);
+        pages.addAll(new BucketPages(storage, stats, permissions).all());
+        pages.addAll(new SettingsPage(storage, stats, (session, command) -> jobs.runAndWait(command, session.user()),
+                permissions).all());
+        pages.addAll(new ObjectList(storage, permissions).all());
+        pages.addAll(new ObjectPages(storage, config.publicGateway(), permissions).all());
         pages.addAll(new BrowserUploads(storage).all());
         ProviderTokens tokens = new ProviderTokens(WebDocuments.online(), environment.clock());
         IamApi iam = new IamApi(files, identities, environment.clock(), environment.random(), config.options().isReadOnly(),
@@ -174,23 +174,23 @@ public final class ConsoleServer {
         ProviderLogins providers = new ProviderLogins(config.options().providers(),
                 new AuthorizationCodeFlow(WebDocuments.online(), tokens), iam, identities, environment.clock());
         int port = config.server().listeners().httpPort();
-        LoginSessions sessions = new LoginSessions(files, identities, environment.clock(), environment.random(), new LoginSessions.Setting(
+        LoginSessions sessions = new LoginSessions(files, identities, environment.clock(), environment.random(), new LoginSessions.Settings(
                 port, config.options().login().map(ConsoleConfig.Login::password).orElse(""), providers));
-        UserPages users = new UserPages(iam, (visit, bucket) -> BucketPolicy.of(storage, visit.session(), bucket));
+        UserPages users = new UserPages(iam, (context, bucket) -> BucketPolicy.of(storage, context.session(), bucket));
         pages.addAll(users.all());
         pages.addAll(new SessionPages(sessions).all());
         pages.add(new SearchPage(storage, users, cluster).page());
-        pages.addAll(new CopiesPage(files).all());
+        pages.addAll(new ReplicationPage(files).all());
         pages.addAll(new EventPages(events).all());
         pages.add(new WhyPage(new WriteChecks(files, identities, masters)).page());
         LoginPages logins = new LoginPages(sessions, new ProviderPages(providers, environment.random(),
-                new ProviderPages.Place(port, config.options().urlPrefix())), links, new WrongKeys(environment.clock()),
+                new ProviderPages.ConsoleLocation(port, config.options().urlPrefix())), links, new LoginThrottle(environment.clock()),
                 new LoginPages.Administrator(config.options().login(), () -> identities.get().administrator()),
                 environment.tls().http().isPresent(),
                 session -> server.threads().execute(() -> storage.warmUp(session)));
         Console.Rules rules = new Console.Rules(TrustedProxies.of(""), config.options().urlPrefix(), config.options().isReadOnly());
-        Console console = new Console(pages, sessions, logins, (visit, result) -> events.add(
-                new Event(visit.now(), visit.session().user(), visit.address(), visit.change(), result)), rules, environment.clock());
+        Console console = new Console(pages, sessions, logins, (context, result) -> events.add(
+                new Event(context.now(), context.session().user(), context.address(), context.change(), result)), rules, environment.clock());
         Routes.Builder routes = Routes.builder().fallback(EventLoopHandler.blocking(console));
         assets(routes, config.options().urlPrefix());
         server.withoutGrpc();

@@ -8,11 +8,11 @@ import dev.kelpfs.console.login.LoginGrant;
 import dev.kelpfs.console.login.LoginLinks;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
-import dev.kelpfs.console.login.LoginSessions.Begun;
-import dev.kelpfs.console.login.WrongKeys;
+import dev.kelpfs.console.login.LoginSessions.NewSession;
+import dev.kelpfs.console.login.LoginThrottle;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.provider.ProviderPages;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
@@ -32,16 +32,16 @@ import java.util.function.Supplier;
 /** Handles login with an access key or a login link, and logout. */
 final class LoginPages implements ProviderPages.Outcome {
     static final String PATH = "login";
-    private static final int MOST_FORM_BYTES = 16 << 10;
-    private static final String WRONG = "Invalid access key or secret key.";
+    private static final int MAX_FORM_BYTES = 16 << 10;
+    private static final String INVALID_CREDENTIALS = "Invalid access key or secret key.";
 
     private final LoginSessions sessions;
     private final ProviderPages providers;
     private final LoginLinks links;
-    private final WrongKeys wrongKeys;
+    private final LoginThrottle failedLogins;
     private final Administrator administrator;
     private final boolean hasTls;
-    private final Consumer<LoginSession> began;
+    private final Consumer<LoginSession> onLogin;
 
     /** The administrator login configured by flags, and the access key that the console uses on its behalf. */
     record Administrator(Optional<ConsoleConfig.Login> login, Supplier<Optional<AccessKey>> key) {
@@ -56,78 +56,78 @@ final class LoginPages implements ProviderPages.Outcome {
      * @param hasTls whether the port itself serves TLS
      * @param onLogin called for each new session
      */
-    LoginPages(LoginSessions sessions, ProviderPages providers, LoginLinks links, WrongKeys wrongKeys, Administrator administrator,
-            boolean hasTls, Consumer<LoginSession> began) {
+    LoginPages(LoginSessions sessions, ProviderPages providers, LoginLinks links, LoginThrottle failedLogins, Administrator administrator,
+            boolean hasTls, Consumer<LoginSession> onLogin) {
         this.sessions = sessions;
         this.providers = providers;
         this.links = links;
-        this.wrongKeys = wrongKeys;
+        this.failedLogins = failedLogins;
         this.administrator = administrator;
         this.hasTls = hasTls;
-        this.began = began;
+        this.onLogin = onLogin;
     }
 
     /** Returns whether the path is one of the login pages, which require no session. */
     static boolean has(String path) {
-        return path.equals(PATH) || path.equals(ProviderPages.AWAY) || path.equals(ProviderPages.BACK);
+        return path.equals(PATH) || path.equals(ProviderPages.AUTHORIZE_PATH) || path.equals(ProviderPages.CALLBACK_PATH);
     }
 
-    Response answer(String path, Request request) throws IOException {
+    Response respond(String path, Request request) throws IOException {
         if (path.equals(PATH)) return login(request);
         // Clients that merely probe the URL must not consume its code.
         if (!request.method().name().equals("GET")) throw new HttpException(405, "method not allowed: expected GET, got " + request.method());
-        return path.equals(ProviderPages.AWAY) ? providers.away(request, this) : providers.back(request, this);
+        return path.equals(ProviderPages.AUTHORIZE_PATH) ? providers.authorize(request, this) : providers.callback(request, this);
     }
 
     private Response login(Request request) throws IOException {
         String link = request.parameter("link").orElse("");
         if (request.isRead()) return link.isEmpty() ? form(200, "", providers.afterLogout(request.parameter("left").orElse("")))
                 : linkForm(link);
-        byte[] body = new BodyInputStream(request.body()).readNBytes(MOST_FORM_BYTES);
+        byte[] body = new BodyInputStream(request.body()).readNBytes(MAX_FORM_BYTES);
         Query form = Query.parse(new String(body, UTF_8));
         String token = form.first("link").orElse("");
         if (!token.isEmpty()) {
-            return links.take(token).flatMap(sessions::holder).map(holder -> begin(request, LoginGrant.ofLink(holder)))
-                    .orElseGet(() -> refuse(403,
+            return links.redeem(token).flatMap(sessions::holder).map(holder -> begin(request, LoginGrant.ofLink(holder)))
+                    .orElseGet(() -> reject(403,
                     "This login link has already been used or has expired (links are valid for 10" + " minutes). Restart the server to get a new one."));
         }
         return withKey(request, form.first("key").orElse("").strip(), form.first("secret").orElse("").strip());
     }
 
     private Response withKey(Request request, String key, String secret) {
-        List<String> who = List.of("address " + Visit.address(request), "key " + key);
-        if (wrongKeys.mustWait(who)) return refuse(429, "Too many failed login attempts. Try again in a minute.");
+        List<String> throttleKeys = List.of("address " + PageContext.address(request), "key " + key);
+        if (failedLogins.isThrottled(throttleKeys)) return reject(429, "Too many failed login attempts. Try again in a minute.");
         // Take the same time for an unknown key as for a wrong secret.
         boolean isByFlag = administrator.isNamed(key);
         Optional<KeyHolder> holder = isByFlag ? administrator.key.get().map(AccessKey::id).flatMap(sessions::holder)
                 : key.isEmpty() ? Optional.empty() : sessions.holder(key);
         String expected = isByFlag ? administrator.login.get().password() : holder.map(known -> known.key().secret()).orElse("unknown");
-        boolean isRight = MessageDigest.isEqual(expected.getBytes(UTF_8), secret.getBytes(UTF_8));
-        if (isRight && holder.isPresent()) {
+        boolean matches = MessageDigest.isEqual(expected.getBytes(UTF_8), secret.getBytes(UTF_8));
+        if (matches && holder.isPresent()) {
             return begin(request, isByFlag ? LoginGrant.ofPassword(holder.get()) : LoginGrant.ofKey(holder.get()));
         }
-        wrongKeys.add(who);
-        return refuse(403, WRONG);
+        failedLogins.add(throttleKeys);
+        return reject(403, INVALID_CREDENTIALS);
     }
 
     @Override
     public Response begin(Request request, LoginGrant grant) {
-        Origin origin = new Origin(Visit.address(request), BrowserName.of(request.header("user-agent").orElse("")));
-        sessions.endThoseOf(request);
-        Begun begun = sessions.begin(grant, origin, isSecure(request));
-        began.accept(begun.session());
-        return Visit.goOn("./").header("Set-Cookie", begun.cookie());
+        Origin origin = new Origin(PageContext.address(request), BrowserName.of(request.header("user-agent").orElse("")));
+        sessions.endSessionsOf(request);
+        NewSession started = sessions.begin(grant, origin, isSecure(request));
+        onLogin.accept(started.session());
+        return PageContext.redirect("./").header("Set-Cookie", started.cookie());
     }
 
     Response logout(LoginSession session) {
         Response response;
         try {
             sessions.end(session.id());
-            response = Visit.goOn(PageLinks.to(PATH, "left", session.isOfProvider() ? session.stored().way() : ""));
-        } catch (IOException silent) {
-            response = refuse(503, "You are logged out in this browser, but the filer is unreachable, so the session may remain" + " valid for up to an hour.");
+            response = PageContext.redirect(PageLinks.to(PATH, "left", session.isFederated() ? session.stored().loginMethod() : ""));
+        } catch (IOException unreachable) {
+            response = reject(503, "You are logged out in this browser, but the filer is unreachable, so the session may remain" + " valid for up to an hour.");
         }
-        return response.header("Set-Cookie", sessions.withoutCookie());
+        return response.header("Set-Cookie", sessions.clearCookieHeader());
     }
 
     /** Returns whether the browser connected over HTTPS. Headers from untrusted proxies have already been stripped. */
@@ -137,7 +137,7 @@ final class LoginPages implements ProviderPages.Outcome {
     }
 
     @Override
-    public Response refuse(int status, String reason) {
+    public Response reject(int status, String reason) {
         return form(status, reason, Html.NONE);
     }
 

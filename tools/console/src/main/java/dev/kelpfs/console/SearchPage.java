@@ -3,12 +3,12 @@ package dev.kelpfs.console;
 import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.cluster.ClusterWatch;
 import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.user.UserPages;
-import dev.kelpfs.console.why.RefusedRequest;
+import dev.kelpfs.console.why.RejectedRequest;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.topology.NodeView;
@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Searches buckets, objects, users, servers, volumes and rejected requests. */
 final class SearchPage {
-    private static final int MOST = 50;
+    private static final int MAX_RESULTS = 50;
 
     private final UserStorage storage;
     private final UserPages users;
@@ -32,7 +32,7 @@ final class SearchPage {
      * @param type display label of the result type
      * @param address URL of the result's page
      */
-    private record Hit(String what, String name, String address) {}
+    private record Hit(String type, String name, String address) {}
 
     SearchPage(UserStorage storage, UserPages users, ClusterWatch cluster) {
         this.storage = storage;
@@ -44,45 +44,45 @@ final class SearchPage {
         return Page.of("search", "", this::show);
     }
 
-    private Response show(Visit visit) throws IOException {
-        String text = visit.parameter("text").strip();
-        List<Hit> hits = text.isEmpty() ? List.of() : find(visit, text);
-        if (hits.size() == 1) return Visit.goOn(hits.getFirst().address);
-        return visit.show(text.isEmpty() ? "Search" : "Search results for " + text, "", hits.isEmpty()
+    private Response show(PageContext context) throws IOException {
+        String text = context.parameter("text").strip();
+        List<Hit> hits = text.isEmpty() ? List.of() : find(context, text);
+        if (hits.size() == 1) return PageContext.redirect(hits.getFirst().address);
+        return context.show(text.isEmpty() ? "Search" : "Search results for " + text, "", hits.isEmpty()
                 ? Html.of("<p class=\"empty\">No results. Search by bucket, bucket/object, user, server, volume ID," + " or the ID of a rejected request.</p>")
                 : Html.of("<ul class=\"hits\">{}</ul>", Html.join(hits.stream().map(hit -> Html.of(
-                        "<li><a href=\"{}\">{}</a> <span class=\"quiet\">{}</span>", hit.address, hit.name, hit.what)))));
+                        "<li><a href=\"{}\">{}</a> <span class=\"quiet\">{}</span>", hit.address, hit.name, hit.type)))));
     }
 
-    private List<Hit> find(Visit visit, String text) throws IOException {
+    private List<Hit> find(PageContext context, String text) throws IOException {
         List<Hit> hits = new ArrayList<>();
-        if (visit.session().may(Right.READ)) {
-            if (RefusedRequest.isId(text)) hits.add(new Hit("rejected request", text, PageLinks.to("why", "where", text)));
-            cluster.view().topology().nodes().map(NodeView::id).filter(id -> id.contains(text)).limit(MOST)
+        if (context.session().may(Permission.READ)) {
+            if (RejectedRequest.isId(text)) hits.add(new Hit("rejected request", text, PageLinks.to("why", "where", text)));
+            cluster.view().topology().nodes().map(NodeView::id).filter(id -> id.contains(text)).limit(MAX_RESULTS)
                     .forEach(id -> hits.add(new Hit("volume server", id, PageLinks.to("volumes", "server", id))));
             if (text.matches("[1-9][0-9]{0,8}") && cluster.view().topology().volumes().anyMatch(volume -> text.equals(volume.id() + ""))) {
                 hits.add(new Hit("volume", text, PageLinks.to("volumes", "after", Long.parseLong(text) - 1 + "")));
             }
         }
-        users.find(visit, text).ifPresent(link -> hits.add(new Hit("user", text, link)));
+        users.find(context, text).ifPresent(link -> hits.add(new Hit("user", text, link)));
         try {
-            hits.addAll(stored(visit, text));
-        } catch (HttpException refused) {
+            hits.addAll(searchStorage(context, text));
+        } catch (HttpException rejected) {
             // The bucket does not exist, or the user has no access to it.
         }
         return hits;
     }
 
-    private List<Hit> stored(Visit visit, String text) {
+    private List<Hit> searchStorage(PageContext context, String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
-            return storage.ask(s3 -> s3.listBuckets(all -> all.prefix(text).maxBuckets(MOST)
-                    .overrideConfiguration(UserStorage.as(visit.session())))).buckets().stream().map(Bucket::name)
+            return storage.call(s3 -> s3.listBuckets(all -> all.prefix(text).maxBuckets(MAX_RESULTS)
+                    .overrideConfiguration(UserStorage.as(context.session())))).buckets().stream().map(Bucket::name)
                     .map(name -> new Hit("bucket", name, PageLinks.to("objects", "bucket", name))).toList();
         }
         String bucket = text.substring(0, slash);
-        return storage.ask(s3 -> s3.listObjectsV2(all -> all.bucket(bucket).prefix(text.substring(slash + 1)).maxKeys(MOST)
-                .overrideConfiguration(UserStorage.as(visit.session())))).contents().stream().map(S3Object::key)
+        return storage.call(s3 -> s3.listObjectsV2(all -> all.bucket(bucket).prefix(text.substring(slash + 1)).maxKeys(MAX_RESULTS)
+                .overrideConfiguration(UserStorage.as(context.session())))).contents().stream().map(S3Object::key)
                 .map(key -> new Hit("object in " + bucket, key, PageLinks.to("object", "bucket", bucket, "key", key))).toList();
     }
 }

@@ -74,11 +74,11 @@ final class Browser implements AutoCloseable {
      * @param origin value of the Origin header; empty to omit it, as a non-browser client would
      */
     HttpResponse<String> sendFrom(String origin, String page, String... fields) throws IOException, InterruptedException {
-        return sendBy("POST", origin, page, fields);
+        return sendWithMethod("POST", origin, page, fields);
     }
 
     /** Like {@link #sendFrom}, but with an HTTP method that forms cannot use. */
-    HttpResponse<String> sendBy(String method, String origin, String page, String... fields) throws IOException, InterruptedException {
+    HttpResponse<String> sendWithMethod(String method, String origin, String page, String... fields) throws IOException, InterruptedException {
         StringBuilder form = new StringBuilder();
         for (int i = 0; i < fields.length; i += 2) {
             form.append(form.isEmpty() ? "" : "&").append(fields[i]).append('=').append(URLEncoder.encode(fields[i + 1], UTF_8));

@@ -84,7 +84,7 @@ final class ConsoleCluster implements AutoCloseable {
         gateway = S3Server.start(new S3Config(LOOPBACK, Identities.NONE), files, environment());
         cluster.add(_ -> gateway.server(), runtime::environment);
         firstKey = gateway.firstKey().orElseThrow();
-        console = startConsole(ConsoleConfig.Options.USUAL);
+        console = startConsole(ConsoleConfig.Options.DEFAULT);
     }
 
     Server startVolumeServer(Path data) throws IOException {
@@ -107,15 +107,15 @@ final class ConsoleCluster implements AutoCloseable {
         IamApi iam = new IamApi(tree, StoredIdentities.open(tree, Identities.NONE, clock, random), clock, random, false,
                 action -> Optional.empty(), new ProviderTokens(WebDocuments.online(), clock));
         String name = issuer.replaceFirst("https?://", "");
-        ask(iam, "CreateOpenIDConnectProvider", Map.of("Url", issuer, "ClientIDList.member.1", client));
-        ask(iam, "CreateRole", Map.of("RoleName", role, "AssumeRolePolicyDocument", """
+        callIam(iam, "CreateOpenIDConnectProvider", Map.of("Url", issuer, "ClientIDList.member.1", client));
+        callIam(iam, "CreateRole", Map.of("RoleName", role, "AssumeRolePolicyDocument", """
                 {"Statement": [{"Effect": "Allow", "Principal": {"Federated": "arn:aws:iam::000000000000:oidc-provider/%1$s"},
                  "Action": "sts:AssumeRoleWithWebIdentity", "Condition": {"StringEquals": {"%1$s:sub": "%2$s"}}}]}"""
                 .formatted(name, subject)));
-        ask(iam, "AttachRolePolicy", Map.of("RoleName", role, "PolicyArn", "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess"));
+        callIam(iam, "AttachRolePolicy", Map.of("RoleName", role, "PolicyArn", "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess"));
     }
 
-    private static void ask(IamApi iam, String action, Map<String, String> parameters) throws IOException {
+    private static void callIam(IamApi iam, String action, Map<String, String> parameters) throws IOException {
         iam.respond(new Call(Service.IAM, action, new CallParameters(parameters),
                 new Call.Signer(Identity.administrator("test"), "", "", false), key -> List.of()), "test");
     }

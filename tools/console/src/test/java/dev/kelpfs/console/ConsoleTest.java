@@ -13,7 +13,7 @@ import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.sync.follow.ReportFiles;
-import dev.kelpfs.sync.follow.WantedState;
+import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -85,8 +85,8 @@ class ConsoleTest {
     }
 
     @Test
-    void thePrintedLinkLogsInOnce() throws Exception {
-        String link = cluster.startConsole(ConsoleConfig.Options.USUAL).loginLink().orElseThrow();
+    void loginLinkWorksOnce() throws Exception {
+        String link = cluster.startConsole(ConsoleConfig.Options.DEFAULT).loginLink().orElseThrow();
         String token = link.substring(link.indexOf('=') + 1);
         try (Browser first = new Browser(link); Browser second = new Browser(link)) {
             assertThat(first.open(link).body()).as("opening the link does not consume it").contains(token);
@@ -98,14 +98,14 @@ class ConsoleTest {
     }
 
     @Test
-    void onlyPagesOfTheConsoleChangeSomething() throws Exception {
+    void rejectsCrossSiteRequests() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             HttpResponse<String> foreign = browser.sendFrom("http://evil.example", "bucket-create", "name", "foreign");
             assertThat(foreign.statusCode()).isEqualTo(403);
             assertThat(browser.sendFrom("", "bucket-create", "name", "foreign").statusCode()).isEqualTo(403);
             assertThat(browser.open("buckets").body()).doesNotContain("foreign");
             for (String method : List.of("GET", "OPTIONS")) {
-                assertThat(browser.sendBy(method, "http://evil.example", "bucket-create", "name", "foreign").statusCode()).as(method)
+                assertThat(browser.sendWithMethod(method, "http://evil.example", "bucket-create", "name", "foreign").statusCode()).as(method)
                         .isEqualTo(405);
             }
             assertThat(browser.open("buckets").body()).doesNotContain("foreign");
@@ -115,28 +115,28 @@ class ConsoleTest {
     }
 
     @Test
-    void usersSeeWhatTheyMay() throws Exception {
+    void pagesRespectPermissions() throws Exception {
         try (Browser administrator = loggedIn(cluster.firstKey);
                 Browser viewer = loggedIn(user(administrator, "vera", "viewer"));
-                Browser stranger = loggedIn(user(administrator, "otto", "none"))) {
+                Browser outsider = loggedIn(user(administrator, "otto", "none"))) {
             assertThat(viewer.open("servers").body()).contains("Online").doesNotContain("Evacuate volumes");
             assertThat(viewer.send("run", "action", "repair").statusCode()).isEqualTo(404);
             assertThat(viewer.send("repairs-change", "change", "pause").statusCode()).isEqualTo(404);
             assertThat(viewer.open("repairs").body()).contains("Automatic repairs").doesNotContain("Pause repairs");
             assertThat(viewer.send("bucket-create", "name", "of-vera").statusCode()).isEqualTo(403);
-            assertThat(stranger.open("servers").statusCode()).isEqualTo(404);
+            assertThat(outsider.open("servers").statusCode()).isEqualTo(404);
             administrator.send("bucket-create", "name", "given");
             String[] owner = {"bucket", "given", "owner", "otto"};
             assertThat(viewer.send("bucket-owner", owner).statusCode()).isEqualTo(404);
             assertThat(administrator.send("bucket-owner", owner).body()).contains("Bucket owner set to otto", "value=\"otto\"");
-            assertThat(stranger.open("").body()).as("lands on the bucket list").contains("<h1>Buckets").doesNotContain("Events");
-            assertThat(stranger.open("users").body()).as("sees only their own user").contains("<h1>otto").doesNotContain("vera");
-            assertThat(stranger.send("key-create", "user", "admin").statusCode()).isEqualTo(403);
+            assertThat(outsider.open("").body()).as("lands on the bucket list").contains("<h1>Buckets").doesNotContain("Events");
+            assertThat(outsider.open("users").body()).as("sees only their own user").contains("<h1>otto").doesNotContain("vera");
+            assertThat(outsider.send("key-create", "user", "admin").statusCode()).isEqualTo(403);
         }
     }
 
     @Test
-    void usersOfAnAccountSeeThemselvesAndNoBucketsOfOthers() throws Exception {
+    void accountUsersCannotSeeOtherAccountsBuckets() throws Exception {
         String root = "222222222222::root";
         Identity.Builder record = Identity.newBuilder().setName(root).setAccount(Account.newBuilder().setId("222222222222"))
                 .addCredentials(Credential.newBuilder().setAccessKey("AKIAROOT").setSecretKey("secret").setStatus("Active"));
@@ -155,7 +155,7 @@ class ConsoleTest {
     }
 
     @Test
-    void onlyTheRuleThatWasShownIsRemoved() throws Exception {
+    void removesOnlyDisplayedCorsRule() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "pages");
             for (String site : List.of("https://a.example", "https://b.example")) {
@@ -171,14 +171,14 @@ class ConsoleTest {
     }
 
     @Test
-    void copiesAndMovesReplaceNothing() throws Exception {
+    void copyAndMoveNeverOverwrite() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "moves");
             for (String key : List.of("a", "b")) browser.send("upload?step=whole&bucket=moves&key=" + key, "x", key);
             String[] form = {"bucket", "moves", "key", "a", "do", "move", "to", "moves/b"};
-            HttpResponse<String> refused = browser.send("object-copy", form);
-            assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
-            assertThat(refused.body()).contains("object moves/b already exists");
+            HttpResponse<String> rejected = browser.send("object-copy", form);
+            assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
+            assertThat(rejected.body()).contains("object moves/b already exists");
             assertThat(browser.open("download?bucket=moves&key=b").body()).isEqualTo("x=b");
             form[7] = "moves/c";
             assertThat(browser.send("object-copy", form).body()).contains("Object moved");
@@ -187,7 +187,7 @@ class ConsoleTest {
     }
 
     @Test
-    void groupsAndPoliciesGiveRights() throws Exception {
+    void groupsAndPoliciesGrantPermissions() throws Exception {
         String document = """
                 {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*","Resource":"arn:aws:s3:::shared%s"}]}""";
         try (Browser administrator = loggedIn(cluster.firstKey); Browser gina = loggedIn(user(administrator, "gina", "none"))) {
@@ -201,7 +201,7 @@ class ConsoleTest {
             assertThat(administrator.send("policy-give", "kind", "Group", "holder", "sharers", "policy", arn).body())
                     .contains("shared-all");
             assertThat(administrator.send("group-join", "group", "sharers", "user", "gina").body()).contains("User gina added to group sharers");
-            Await.until("the group's policy takes effect", Await.LONGEST, () -> gina.open("objects?bucket=shared").statusCode() == 200);
+            Await.until("the group's policy takes effect", Await.MAX_TIMEOUT, () -> gina.open("objects?bucket=shared").statusCode() == 200);
             for (int version = 0; version < 6; version++) {
                 assertThat(administrator.send("policy-store", "arn", arn, "document", document.formatted(version)).body())
                         .contains("Policy updated", "shared" + version + "&quot;", "group sharers");
@@ -222,7 +222,7 @@ class ConsoleTest {
     }
 
     @Test
-    void whoMayNotDeleteABucketKeepsItsObjects() throws Exception {
+    void deniedBucketDeletionKeepsObjects() throws Exception {
         try (Browser administrator = loggedIn(cluster.firstKey); Browser olga = loggedIn(user(administrator, "olga", "writer"))) {
             administrator.send("bucket-create", "name", "kept");
             administrator.send("upload?step=whole&bucket=kept&key=a.txt", "x", "y");
@@ -237,25 +237,25 @@ class ConsoleTest {
     }
 
     @Test
-    void aSessionEndsWithItsKey() throws Exception {
+    void sessionEndsWhenKeyIsDeactivated() throws Exception {
         try (Browser administrator = loggedIn(cluster.firstKey)) {
             AccessKey key = user(administrator, "nora", "writer");
             try (Browser nora = loggedIn(key)) {
                 assertThat(nora.open("buckets").body()).contains("<h1>Buckets");
                 administrator.send("key-change", "user", "nora", "key", key.id(), "to", "Inactive");
-                Await.until("the session ends", Await.LONGEST, () -> nora.open("buckets").body().contains("<h1>Log in"));
+                Await.until("the session ends", Await.MAX_TIMEOUT, () -> nora.open("buckets").body().contains("<h1>Log in"));
             }
         }
     }
 
     @Test
-    void allConsolesKnowASessionUntilItIsEnded() throws Exception {
-        ConsoleServer other = cluster.startConsole(ConsoleConfig.Options.USUAL);
-        String there = "http://" + other.server().address().http() + "/buckets";
+    void sessionIsSharedAcrossConsolesUntilRevoked() throws Exception {
+        ConsoleServer other = cluster.startConsole(ConsoleConfig.Options.DEFAULT);
+        String otherConsoleUrl = "http://" + other.server().address().http() + "/buckets";
         try (Browser administrator = loggedIn(cluster.firstKey)) {
             AccessKey key = user(administrator, "sara", "writer");
             try (Browser desk = loggedIn(key); Browser phone = loggedIn(key)) {
-                assertThat(phone.open(there).body()).contains("<h1>Buckets");
+                assertThat(phone.open(otherConsoleUrl).body()).contains("<h1>Buckets");
                 String own = desk.open("sessions").body();
                 assertThat(own).contains("Current session", key.id(), "127.0.0.1").doesNotContain(cluster.firstKey.id());
                 List<String> ids = sessions(own);
@@ -263,12 +263,12 @@ class ConsoleTest {
                 assertThat(sessions(administrator.open("sessions").body())).containsAll(ids);
                 assertThat(desk.openAs(ids.getFirst(), "buckets").body()).as("the id stored in the filer is not a valid cookie").contains("<h1>Log in");
                 assertThat(desk.send("session-end", "id", ids.getFirst()).body()).contains("Session revoked");
-                assertThat(phone.open(there).body()).contains("<h1>Log in");
+                assertThat(phone.open(otherConsoleUrl).body()).contains("<h1>Log in");
                 assertThat(phone.open("buckets").body()).contains("<h1>Log in");
                 try (Browser second = loggedIn(cluster.firstKey)) {
-                    String ofSara = ids.getFirst().substring(0, 17);
+                    String saraPrefix = ids.getFirst().substring(0, 17);
                     for (String id : sessions(second.open("sessions").body())) {
-                        if (id.startsWith(ofSara)) continue;
+                        if (id.startsWith(saraPrefix)) continue;
                         assertThat(desk.send("session-end", "id", id).statusCode()).as("another user's session").isEqualTo(404);
                     }
                     assertThat(second.open("buckets").body()).contains("<h1>Buckets");
@@ -277,7 +277,7 @@ class ConsoleTest {
                 for (int login = 0; login < 3; login++) phone.send("login", "key", key.id(), "secret", key.secret());
                 assertThat(sessions(phone.open("sessions").body())).as("sessions besides the current one, whose login ended its predecessors").hasSize(19);
                 assertThat(cluster.shell("sven", "console.session.end -user=sara")).isTrue();
-                assertThat(phone.open(there).body()).contains("<h1>Log in");
+                assertThat(phone.open(otherConsoleUrl).body()).contains("<h1>Log in");
             }
         } finally {
             other.server().close();
@@ -285,7 +285,7 @@ class ConsoleTest {
     }
 
     @Test
-    void anIdentityProviderLetsPeopleIn() throws Exception {
+    void logsInThroughIdentityProvider() throws Exception {
         try (TestProvider provider = new TestProvider()) {
             cluster.trust(provider.url(), TestProvider.CLIENT, "staff", "anna");
             ConsoleServer other = cluster.startConsole(new ConsoleConfig.Options("", false, Optional.empty(), List.of(new ProviderLogin(
@@ -295,19 +295,19 @@ class ConsoleTest {
                 assertThat(anna.open("login").body()).contains("Log in with Staff ID");
                 for (TestProvider.Fault fault : TestProvider.Fault.values()) {
                     provider.fault = fault;
-                    HttpResponse<String> answer = anna.open("login-with?provider=staff");
-                    if (fault == TestProvider.Fault.NONE) assertThat(answer.body()).contains("anna.smith (Staff ID)");
-                    else assertThat(answer.body()).as(fault.name()).contains("Access key")
+                    HttpResponse<String> response = anna.open("login-with?provider=staff");
+                    if (fault == TestProvider.Fault.NONE) assertThat(response.body()).contains("anna.smith (Staff ID)");
+                    else assertThat(response.body()).as(fault.name()).contains("Access key")
                             .containsPattern("Staff ID: (invalid token|the token expired)");
                 }
                 provider.fault = TestProvider.Fault.NONE;
                 String here = "http://" + other.server().address().http() + "/";
                 for (String path : List.of("", "kelp/")) {
                     anna.openFrom(here + path + "login?left=x", "login-with?provider=staff");
-                    assertThat(provider.back).as("redirect URI as seen by the browser").isEqualTo(here + path + "login-back");
+                    assertThat(provider.redirectUri).as("redirect URI as seen by the browser").isEqualTo(here + path + "login-back");
                 }
                 anna.openFrom("http://evil.example/login", "login-with?provider=staff");
-                assertThat(provider.back).isEqualTo(here + "login-back");
+                assertThat(provider.redirectUri).isEqualTo(here + "login-back");
                 assertThat(anna.open("login-back?code=code-1&state=x").body()).as("another browser's login")
                         .contains("was started in a different browser");
 
@@ -340,7 +340,7 @@ class ConsoleTest {
     }
 
     @Test
-    void namesAreTextAndNeverElements() throws Exception {
+    void escapesObjectNames() throws Exception {
         String name = "<img src=x onerror=alert(1)>.txt";
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "names");
@@ -355,7 +355,7 @@ class ConsoleTest {
     }
 
     @Test
-    void keysWithSpecialCharactersStayAsTheyAre() throws Exception {
+    void preservesSpecialCharactersInKeys() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "special", "versions", "on");
             for (String key : List.of("d/a ?#%41+&;\nb ", "d/plain", "dd")) {
@@ -382,23 +382,23 @@ class ConsoleTest {
     }
 
     @Test
-    void wrongAddressesAreExplained() throws Exception {
-        try (Browser stranger = browser(); Browser browser = loggedIn(cluster.firstKey)) {
-            assertThat(stranger.open("a/b/c").body()).contains("<h1>Log in");
+    void explainsInvalidUrls() throws Exception {
+        try (Browser outsider = browser(); Browser browser = loggedIn(cluster.firstKey)) {
+            assertThat(outsider.open("a/b/c").body()).contains("<h1>Log in");
             assertThat(browser.open("a/b/c").body()).contains("Page not found").contains("href=\"./../../\"");
             browser.send("bucket-create", "name", "addresses");
             browser.send("upload?step=whole&bucket=addresses&key=a", "x", "y");
             for (String page : List.of("bucket?name=a/b", "bucket", "objects", "object", "object?bucket=addresses", "why?where=/a/../b",
                     "object?bucket=addresses&key=a&hours=1&host=http://a_b%7C", "bucket?name=addresses&days=x")) {
-                HttpResponse<String> answer = browser.open(page);
-                assertThat(answer.statusCode()).as(page + ": " + answer.body()).isBetween(400, 499);
-                assertThat(answer.body()).as(page).contains("Cannot load this page");
+                HttpResponse<String> response = browser.open(page);
+                assertThat(response.statusCode()).as(page + ": " + response.body()).isBetween(400, 499);
+                assertThat(response.body()).as(page).contains("Cannot load this page");
             }
         }
     }
 
     @Test
-    void aNewSecretStaysOnThePage() throws Exception {
+    void pageWithNewSecretDoesNotAutoRefresh() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("user-create", "name", "ines", "role", "none");
             assertThat(browser.open("users").body()).as("the page auto-refreshes").contains("id=\"as-of\"");
@@ -407,7 +407,7 @@ class ConsoleTest {
     }
 
     @Test
-    void showsTheFlagsOfAServerWithTheirOrigin() throws Exception {
+    void showsServerFlagsWithTheirSource() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             List<String> links = Pattern.compile("href=\"(flags[^\"]+)\"").matcher(browser.open("servers").body()).results()
                     .map(found -> found.group(1)).toList();
@@ -421,19 +421,19 @@ class ConsoleTest {
     }
 
     @Test
-    void aServerThatIsDownStays() throws Exception {
+    void downServerStaysListedUntilRemoved() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             var server = cluster.startVolumeServer(Files.createDirectory(directory.resolve("more")));
             String name = server.address().http();
-            Await.until("the new server is listed", Await.LONGEST, () -> browser.open("servers").body().contains(name));
+            Await.until("the new server is listed", Await.MAX_TIMEOUT, () -> browser.open("servers").body().contains(name));
             String master = "http://" + cluster.master.address().http();
             assertThat(browser.open(master + "/dir/assign?collection=pair&replication=001").body()).contains("fid");
             server.close();
-            Await.until("the server is down", Await.LONGEST, () -> browser.open("servers").body()
+            Await.until("the server is down", Await.MAX_TIMEOUT, () -> browser.open("servers").body()
                     .contains("<tr class=\"down\"><th scope=\"row\">" + name));
             assertThat(browser.open("").body()).contains("Volume server " + name + " has been down since");
             assertThat(browser.open("events").body()).contains("volume server " + name + " is down");
-            Await.until("no server can take the second replica", Await.LONGEST, () -> browser.open("repairs").body()
+            Await.until("no server can take the second replica", Await.MAX_TIMEOUT, () -> browser.open("repairs").body()
                     .contains(">Action required</span><td>volume "));
             Matcher stuck = Pattern.compile(">Action required</span><td>volume (\\d+) ").matcher(browser.open("repairs").body());
             assertThat(stuck.find()).isTrue();
@@ -449,14 +449,14 @@ class ConsoleTest {
             assertThat(browser.open("").body()).doesNotContain("were paused", "been paused");
             assertThat(browser.open("events").body()).contains("cluster.repairs -pause<td>admin");
             assertThat(browser.send("run", "action", "forget", "server", name).body()).contains("Job started: cluster.forget -node=" + name);
-            Await.until("the server is removed", Await.LONGEST, () -> !browser.open("servers").body().contains(name));
+            Await.until("the server is removed", Await.MAX_TIMEOUT, () -> !browser.open("servers").body().contains(name));
             assertThat(browser.open(master + "/col/delete?collection=pair").statusCode()).isLessThan(300);
-            Await.until("the cluster is healthy again", Await.LONGEST, () -> browser.open("").body().contains("<h2>Healthy</h2>"));
+            Await.until("the cluster is healthy again", Await.MAX_TIMEOUT, () -> browser.open("").body().contains("<h2>Healthy</h2>"));
         }
     }
 
     @Test
-    void saysWhySomethingCannotBeWritten() throws Exception {
+    void diagnosesBlockedWrites() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             assertThat(browser.open("why?where=nowhere").body()).contains("Write blocked: bucket nowhere does not exist");
             browser.send("bucket-create", "name", "forbidden");
@@ -467,19 +467,19 @@ class ConsoleTest {
             assertThat(browser.open("events").body()).contains("-readOnly -apply<td>sven <span class=\"quiet\">10.0.0.9");
             assertThat(browser.open("why?where=forbidden").body()).contains("is read-only", ">Make path writable<");
             browser.send("run", "action", "writable-path", "path", "/buckets/forbidden/");
-            Await.until("the path is writable", Await.LONGEST,
+            Await.until("the path is writable", Await.MAX_TIMEOUT,
                     () -> browser.open("why?where=forbidden").body().contains("All checks passed"));
-            HttpResponse<String> refused = browser.put(cluster.gateway.server().address().http() + "/forbidden/a.txt", "x");
-            assertThat(refused.statusCode()).isEqualTo(403);
-            String id = refused.headers().firstValue("x-amz-request-id").orElseThrow();
-            Await.until("the rejection is recorded", Await.LONGEST, () -> browser.open("why?where=" + id).body().contains(
+            HttpResponse<String> rejected = browser.put(cluster.gateway.server().address().http() + "/forbidden/a.txt", "x");
+            assertThat(rejected.statusCode()).isEqualTo(403);
+            String id = rejected.headers().firstValue("x-amz-request-id").orElseThrow();
+            Await.until("the rejection is recorded", Await.MAX_TIMEOUT, () -> browser.open("why?where=" + id).body().contains(
                     "PUT_OBJECT on /buckets/forbidden/a.txt was rejected: AccessDenied"));
             assertThat(browser.open("why?where=" + id).body()).contains("Write blocked: the request was not signed with a valid access key");
         }
     }
 
     @Test
-    void copiesArePausedAndForgotten() throws Exception {
+    void pausesAndRemovesReplicationJobs() throws Exception {
         LocalFileTree files = new LocalFileTree(cluster.files);
         EntryPath report = ReportFiles.DIRECTORY.child("there_8888_photos.json");
         Entry entry = Entry.newBuilder().setContent(ByteString.copyFromUtf8("""
@@ -494,26 +494,26 @@ class ConsoleTest {
             assertThat(browser.open("copies").body()).contains("there:8888", "No report for", ">Pause<", ">Retry<", ">Remove<");
             String[] form = {"copy", report.name(), "to", "pause"};
             assertThat(browser.send("copy-change", form).body()).contains("will apply it within a few seconds");
-            EntryPath wanted = WantedState.path(report.name());
-            assertThat(WantedState.parse(files.find(wanted).orElseThrow().getContent()).isPaused()).isTrue();
+            EntryPath desiredStatePath = DesiredState.path(report.name());
+            assertThat(DesiredState.parse(files.find(desiredStatePath).orElseThrow().getContent()).isPaused()).isTrue();
             form[3] = "retry";
             browser.send("copy-change", form);
-            WantedState both = WantedState.parse(files.find(wanted).orElseThrow().getContent());
+            DesiredState both = DesiredState.parse(files.find(desiredStatePath).orElseThrow().getContent());
             assertThat(both.isPaused()).isTrue();
             assertThat(both.retried()).isAfter(Instant.EPOCH);
             assertThat(browser.send("copy-change", "copy", report.name(), "to", "skip", "path", "%2Fphotos%2Fa").body())
                     .contains(">Skip until next change<");
-            WantedState skipping = WantedState.parse(files.find(wanted).orElseThrow().getContent());
+            DesiredState skipping = DesiredState.parse(files.find(desiredStatePath).orElseThrow().getContent());
             assertThat(skipping.skippedSince(both)).containsExactly("/photos/a");
             form[3] = "forget";
             assertThat(browser.send("copy-change", form).body()).doesNotContain("there:8888");
-            assertThat(files.find(wanted)).isEmpty();
+            assertThat(files.find(desiredStatePath)).isEmpty();
             assertThat(browser.send("copy-change", form).statusCode()).isEqualTo(404);
         }
     }
 
     @Test
-    void everyMetricOfTheDashboardAndOfTheAlertsExists() throws Exception {
+    void dashboardAndAlertMetricsExist() throws Exception {
         // Some metrics have no series until the first request.
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.open("buckets");
@@ -536,7 +536,7 @@ class ConsoleTest {
     }
 
     @Test
-    void everyAlertNamesAPageThatSaysWhatToDo() throws Exception {
+    void everyAlertLinksToRunbook() throws Exception {
         Path root = Path.of("").toAbsolutePath().getParent().getParent();
         String alerts = Files.readString(root.resolve("container/prometheus-alerts.yml"));
         long count = Pattern.compile("- alert: ").matcher(alerts).results().count();
@@ -550,7 +550,7 @@ class ConsoleTest {
     }
 
     @Test
-    void belowAPathAndReadOnly() throws Exception {
+    void supportsBasePathAndReadOnlyMode() throws Exception {
         ConsoleServer other = cluster.startConsole(new ConsoleConfig.Options("/kelp", true,
                 Optional.of(new ConsoleConfig.Login("root", "pass")), List.of()));
         URI start = URI.create("http://" + other.server().address().http() + "/kelp/");

@@ -37,13 +37,13 @@ final class TestProvider implements AutoCloseable {
     /** Defect to inject into the issued tokens. */
     enum Fault { NONE, NONCE, AUDIENCE, ISSUER, KEY, EXPIRED }
 
-    private record Asked(Query query, String subject) {}
+    private record AuthRequest(Query query, String subject) {}
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final ECKey key;
-    private final ECKey strange;
-    private final Map<String, Asked> codes = new ConcurrentHashMap<>();
-    private final Map<String, String> renewals = new ConcurrentHashMap<>();
+    private final ECKey unknownKey;
+    private final Map<String, AuthRequest> codes = new ConcurrentHashMap<>();
+    private final Map<String, String> refreshTokens = new ConcurrentHashMap<>();
     private final AtomicInteger number = new AtomicInteger();
     volatile String subject = "anna";
     volatile Fault fault = Fault.NONE;
@@ -53,11 +53,11 @@ final class TestProvider implements AutoCloseable {
      */
     volatile int seconds = 300;
     /** Redirect URI of the most recent login request. */
-    volatile String back = "";
+    volatile String redirectUri = "";
 
     TestProvider() throws IOException, JOSEException {
         key = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
-        strange = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
+        unknownKey = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
         serve("/.well-known/openid-configuration", exchange -> """
                 {"issuer": "%1$s", "authorization_endpoint": "%1$s/login?tenant=a",
                  "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys"}"""
@@ -70,16 +70,16 @@ final class TestProvider implements AutoCloseable {
 
     /** Produces a response body. An empty body results in status 400. */
     @FunctionalInterface
-    private interface Answer {
+    private interface Responder {
         String of(HttpExchange exchange) throws IOException;
     }
 
-    private void serve(String path, Answer answer) {
+    private void serve(String path, Responder responder) {
         server.createContext(path, exchange -> {
-            byte[] body = answer.of(exchange).getBytes(UTF_8);
-            boolean isMoved = exchange.getResponseHeaders().containsKey("Location");
+            byte[] body = responder.of(exchange).getBytes(UTF_8);
+            boolean isRedirect = exchange.getResponseHeaders().containsKey("Location");
             if (body.length == 0) body = "{\"error\": \"invalid_grant\"}".getBytes(UTF_8);
-            exchange.sendResponseHeaders(isMoved ? 302 : new String(body, UTF_8).contains("\"error\"") ? 400 : 200, body.length);
+            exchange.sendResponseHeaders(isRedirect ? 302 : new String(body, UTF_8).contains("\"error\"") ? 400 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -91,10 +91,10 @@ final class TestProvider implements AutoCloseable {
 
     private String login(HttpExchange exchange) {
         Query query = Query.parse(exchange.getRequestURI().getRawQuery());
-        back = query.first("redirect_uri").orElseThrow();
+        redirectUri = query.first("redirect_uri").orElseThrow();
         String code = "code-" + number.incrementAndGet();
-        codes.put(code, new Asked(query, subject));
-        exchange.getResponseHeaders().add("Location", back + "?code=" + code + "&state="
+        codes.put(code, new AuthRequest(query, subject));
+        exchange.getResponseHeaders().add("Location", redirectUri + "?code=" + code + "&state="
                 + query.first("state").orElseThrow());
         return "";
     }
@@ -104,13 +104,13 @@ final class TestProvider implements AutoCloseable {
         String basic = "Basic " + Base64.getEncoder().encodeToString((CLIENT + ":s3cr%25t").getBytes(UTF_8));
         if (!basic.equals(exchange.getRequestHeaders().getFirst("Authorization"))) return "";
         if (form.first("grant_type").equals(Optional.of("refresh_token"))) {
-            String known = renewals.remove(form.first("refresh_token").orElse(""));
+            String known = refreshTokens.remove(form.first("refresh_token").orElse(""));
             return known == null || !known.equals(subject) ? "" : tokens(known, "");
         }
-        Asked asked = codes.remove(form.first("code").orElse(""));
-        boolean isRight = asked != null && form.first("redirect_uri").equals(asked.query.first("redirect_uri"))
-                && challenge(form.first("code_verifier").orElse("")).equals(asked.query.first("code_challenge").orElse("none"));
-        return isRight ? tokens(asked.subject, asked.query.first("nonce").orElseThrow()) : "";
+        AuthRequest request = codes.remove(form.first("code").orElse(""));
+        boolean isValid = request != null && form.first("redirect_uri").equals(request.query.first("redirect_uri"))
+                && challenge(form.first("code_verifier").orElse("")).equals(request.query.first("code_challenge").orElse("none"));
+        return isValid ? tokens(request.subject, request.query.first("nonce").orElseThrow()) : "";
     }
 
     private static String challenge(String verifier) {
@@ -122,19 +122,19 @@ final class TestProvider implements AutoCloseable {
         }
     }
 
-    private String tokens(String who, String nonce) {
-        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder().subject(who).claim("preferred_username", who + ".smith")
+    private String tokens(String user, String nonce) {
+        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder().subject(user).claim("preferred_username", user + ".smith")
                 .issuer(fault == Fault.ISSUER ? "http://127.0.0.1:1" : url()).audience(fault == Fault.AUDIENCE ? "other" : CLIENT)
                 .expirationTime(Date.from(Instant.now().plusSeconds(fault == Fault.EXPIRED ? -3600 : seconds)));
         if (!nonce.isEmpty()) claims.claim("nonce", fault == Fault.NONCE ? "other" : nonce);
         SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").build(), claims.build());
         try {
-            token.sign(new ECDSASigner(fault == Fault.KEY ? strange : key));
+            token.sign(new ECDSASigner(fault == Fault.KEY ? unknownKey : key));
         } catch (JOSEException impossible) {
             throw new IllegalStateException(impossible);
         }
         String renewal = "renewal-" + number.incrementAndGet();
-        renewals.put(renewal, who);
+        refreshTokens.put(renewal, user);
         return "{\"id_token\": \"" + token.serialize() + "\", \"refresh_token\": \"" + renewal + "\"}";
     }
 

@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
 final class ChangeRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
     /** Kept short: the command has already finished, so a hung filer must not delay the next one for long. */
-    private static final Duration LONGEST = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** Name suffixes of read-only commands. */
-    private static final Set<String> READING = Set.of("list", "show", "get", "export", "ps", "status", "check", "ls", "du", "cat", "pwd",
+    private static final Set<String> READ_ONLY_SUFFIXES = Set.of("list", "show", "get", "export", "ps", "status", "check", "ls", "du", "cat", "pwd",
             "cd", "tree", "verify", "save", "notify", "scrub", "lock", "unlock", "sleep");
     /** Commands that make changes only when one of the listed flags is set. */
-    static final Map<String, Set<String>> CHANGING = Map.ofEntries(
+    static final Map<String, Set<String>> MUTATING_FLAGS = Map.ofEntries(
             Map.entry("cluster.filers", Set.of("forget")),
             Map.entry("cluster.repairs", ClusterRepairsCommand.CHANGES),
             Map.entry("ec.check.replication", Set.of()),
@@ -48,7 +48,7 @@ final class ChangeRecorder {
             Map.entry("volume.scrub", Set.of("markBrokenReadonly")));
     private static final Pattern SECRET = Pattern.compile("-+(?!access_key\\b)[\\w.]*(secret|password|token|credential|key)[\\w.]*",
             Pattern.CASE_INSENSITIVE);
-    private static final String HIDDEN = "…";
+    private static final String REDACTED = "…";
 
     private final ShellSession session;
     private final String user;
@@ -73,23 +73,23 @@ final class ChangeRecorder {
      * @param result {@link Event#DONE}, or the failure reason
      */
     void add(ShellCommand command, FlagValues flags, List<String> words, String result) {
-        if (user.isEmpty() || !changes(command, flags)) return;
+        if (user.isEmpty() || !isMutating(command, flags)) return;
         Event event = new Event(session.clock().instant(), user, address, text(words), result);
         CreateEntryRequest request = CreateEntryRequest.newBuilder()
                 .setDirectory(Event.DIRECTORY.toString()).setEntry(event.file()).build();
         try {
-            session.filers().ask("recording the event", session.filer().address(), LONGEST, stub -> stub.createEntry(request));
-        } catch (ServerCallException silent) {
+            session.filers().send("recording the event", session.filer().address(), TIMEOUT, stub -> stub.createEntry(request));
+        } catch (ServerCallException unreachable) {
             // A cluster without a filer has no event log.
-            LOG.debug("failed to store the event in a filer: {}", silent.getMessage());
+            LOG.debug("failed to store the event in a filer: {}", unreachable.getMessage());
         }
     }
 
-    static boolean changes(ShellCommand command, FlagValues flags) {
+    static boolean isMutating(ShellCommand command, FlagValues flags) {
         Set<String> set = flags.changed().stream().map(Flag::name).collect(Collectors.toSet());
-        Set<String> deciding = CHANGING.get(command.name());
-        if (deciding != null) return deciding.stream().anyMatch(set::contains);
-        if (set.contains("dryRun") || READING.contains(command.name().substring(command.name().lastIndexOf('.') + 1))) return false;
+        Set<String> mutatingFlags = MUTATING_FLAGS.get(command.name());
+        if (mutatingFlags != null) return mutatingFlags.stream().anyMatch(set::contains);
+        if (set.contains("dryRun") || READ_ONLY_SUFFIXES.contains(command.name().substring(command.name().lastIndexOf('.') + 1))) return false;
         Optional<Flag> apply = command.flags().flags().stream().filter(flag -> flag.name().equals("apply")).findFirst();
         // -force is the legacy name of -apply.
         return apply.isEmpty() || flags.isOn("apply") || (apply.get().defaultText().equals("false") && set.contains("force"));
@@ -102,7 +102,7 @@ final class ChangeRecorder {
         for (String word : words) {
             int equals = word.indexOf('=');
             boolean isSecretFlag = SECRET.matcher(equals < 0 ? word : word.substring(0, equals)).matches();
-            String shown = isSecret ? HIDDEN : isSecretFlag && equals >= 0 ? word.substring(0, equals + 1) + HIDDEN : hostOnly(word);
+            String shown = isSecret ? REDACTED : isSecretFlag && equals >= 0 ? word.substring(0, equals + 1) + REDACTED : hostOnly(word);
             text.append(text.isEmpty() ? "" : " ").append(shown.contains(" ") ? "'" + shown + "'" : shown);
             isSecret = isSecretFlag && equals < 0;
         }
@@ -111,6 +111,6 @@ final class ChangeRecorder {
 
     /** Reduces URLs to their host, since the user info, path or query may hold a secret, as in webhook URLs. */
     private static String hostOnly(String word) {
-        return word.replaceAll("://[^/@]*@", "://").replaceAll("(://[^/?]*)[/?].+", "$1/" + HIDDEN);
+        return word.replaceAll("://[^/@]*@", "://").replaceAll("(://[^/?]*)[/?].+", "$1/" + REDACTED);
     }
 }

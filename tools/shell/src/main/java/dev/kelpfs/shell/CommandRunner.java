@@ -29,10 +29,10 @@ final class CommandRunner {
     private static final String FILER_PREFIX = "fs.";
 
     /** The result of a command. */
-    enum End {
+    enum Outcome {
         DONE,
         FAILED,
-        LEAVE
+        EXIT
     }
 
     private final List<ShellCommand> commands;
@@ -56,18 +56,18 @@ final class CommandRunner {
      *
      * @param text a single command, containing no {@code ;}
      */
-    End run(String text) throws InterruptedException {
+    Outcome run(String text) throws InterruptedException {
         List<String> words;
         try {
             words = ShellLine.words(text);
-        } catch (IllegalArgumentException wrong) {
-            return failed(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            return failed(String.valueOf(invalid.getMessage()));
         }
-        if (words.isEmpty()) return End.DONE;
+        if (words.isEmpty()) return Outcome.DONE;
         String name = words.getFirst();
         List<String> arguments = words.subList(1, words.size());
         return switch (name) {
-            case "exit", "quit" -> End.LEAVE;
+            case "exit", "quit" -> Outcome.EXIT;
             case "help", "?" -> help(arguments);
             default -> {
                 Optional<ShellCommand> command = find(name);
@@ -76,28 +76,28 @@ final class CommandRunner {
         };
     }
 
-    private End run(ShellCommand command, List<String> arguments, String text) throws InterruptedException {
-        List<String> words = ShortFlags.apart(arguments, command.flags());
+    private Outcome run(ShellCommand command, List<String> arguments, String text) throws InterruptedException {
+        List<String> words = ShortFlags.expand(arguments, command.flags());
         return switch (new CommandLine(command.flags(), Map.of(), file -> Optional.empty()).read(words)) {
-            case ParseResult.HelpAsked _ -> {
+            case ParseResult.HelpRequested _ -> {
                 err.print(ShellHelp.usage(command));
-                yield End.DONE;
+                yield Outcome.DONE;
             }
-            case ParseResult.Refused(var lines) -> {
+            case ParseResult.Rejected(var lines) -> {
                 lines.forEach(err::println);
                 err.print(ShellHelp.usage(command));
-                yield End.FAILED;
+                yield Outcome.FAILED;
             }
             case ParseResult.Parsed(var flags, var rest) -> run(command, flags, rest, text);
         };
     }
 
-    private End run(ShellCommand command, FlagValues flags, List<String> rest, String text) throws InterruptedException {
+    private Outcome run(ShellCommand command, FlagValues flags, List<String> rest, String text) throws InterruptedException {
         for (Flag flag : flags.changed()) {
-            if (flag.support() instanceof FeatureStatus.Refused(var what)) {
+            if (flag.support() instanceof FeatureStatus.Rejected(var what)) {
                 return failed(command.name() + ": -" + flag.name() + " is not supported, because this release has no " + what + "; no changes were made");
             }
-            if (flag.support() instanceof FeatureStatus.Later(var what)) {
+            if (flag.support() instanceof FeatureStatus.Ignored(var what)) {
                 err.println("-" + flag.name() + " is ignored: this release has no " + what);
             }
             if (flag.support() instanceof FeatureStatus.Unneeded(var why)) {
@@ -114,7 +114,7 @@ final class CommandRunner {
         try {
             command.run(new CommandRun(flags, rest, session, out, err));
             recorder.add(command, flags, ShellLine.words(text), Event.DONE);
-            return End.DONE;
+            return Outcome.DONE;
         } catch (CommandException | ServerCallException | IOException failed) {
             LOG.debug("{}", text, failed);
             // The command may have made partial changes. After a server failure, do not also try to reach a filer.
@@ -129,18 +129,18 @@ final class CommandRunner {
         }
     }
 
-    private End help(List<String> topics) {
+    private Outcome help(List<String> topics) {
         if (topics.isEmpty()) {
             out.print(help.list());
-            return End.DONE;
+            return Outcome.DONE;
         }
         for (String topic : topics) {
             Optional<ShellCommand> command = find(topic);
             if (command.isPresent()) out.print(ShellHelp.of(command.get()));
-            else if (ShellHelp.ofOwnWord(topic).isPresent()) out.print(ShellHelp.ofOwnWord(topic).get());
+            else if (ShellHelp.ofBuiltIn(topic).isPresent()) out.print(ShellHelp.ofBuiltIn(topic).get());
             else return unknown(topic);
         }
-        return End.DONE;
+        return Outcome.DONE;
     }
 
     /** Finds a command by name; the {@code fs.} prefix is optional. */
@@ -150,15 +150,15 @@ final class CommandRunner {
                 .findFirst();
     }
 
-    private End unknown(String name) {
+    private Outcome unknown(String name) {
         err.println("unknown command: " + name);
-        List<String> known = Stream.concat(commands.stream().map(ShellCommand::name), ShellHelp.ownWords().stream()).toList();
-        SpellingSuggestion.of(name, known).ifPresent(near -> err.println("did you mean " + near + "?"));
-        return End.FAILED;
+        List<String> known = Stream.concat(commands.stream().map(ShellCommand::name), ShellHelp.builtIns().stream()).toList();
+        SpellingSuggestion.of(name, known).ifPresent(suggestion -> err.println("did you mean " + suggestion + "?"));
+        return Outcome.FAILED;
     }
 
-    private End failed(String reason) {
+    private Outcome failed(String reason) {
         err.println("error: " + reason);
-        return End.FAILED;
+        return Outcome.FAILED;
     }
 }

@@ -73,7 +73,7 @@ public final class Shell {
                 switch (runner.run(command)) {
                     case DONE -> { }
                     case FAILED -> allDone = false;
-                    case LEAVE -> {
+                    case EXIT -> {
                         return allDone;
                     }
                 }

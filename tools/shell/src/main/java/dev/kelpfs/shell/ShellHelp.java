@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Formats the output of {@code help} and {@code -h}. Has no side effects. */
 final class ShellHelp {
     /** The shell's built-in commands and their descriptions. */
-    private static final SortedMap<String, String> OWN_WORDS = new TreeMap<>(Map.of(
+    private static final SortedMap<String, String> BUILT_INS = new TreeMap<>(Map.of(
             "help", "list commands, or describe one, e.g. help volume.list; alias: ?",
             "exit", "exit the shell; alias: quit"));
 
@@ -26,7 +26,7 @@ final class ShellHelp {
     String list() {
         StringBuilder text = new StringBuilder();
         for (ShellCommand command : commands) line(text, command.name(), command.summary());
-        OWN_WORDS.forEach((word, summary) -> line(text, word, summary));
+        BUILT_INS.forEach((word, summary) -> line(text, word, summary));
         return text.toString();
     }
 
@@ -39,13 +39,13 @@ final class ShellHelp {
         return command.name() + ": " + command.summary() + "\n\n" + command.description().strip() + "\n" + lock + "\nFor options, run: " + command.name() + " -h\n";
     }
 
-    static Set<String> ownWords() {
-        return OWN_WORDS.keySet();
+    static Set<String> builtIns() {
+        return BUILT_INS.keySet();
     }
 
     /** Like {@link #of}, but for a built-in command. */
-    static Optional<String> ofOwnWord(String word) {
-        return Optional.ofNullable(OWN_WORDS.get(word)).map(summary -> word + ": " + summary + "\n");
+    static Optional<String> ofBuiltIn(String word) {
+        return Optional.ofNullable(BUILT_INS.get(word)).map(summary -> word + ": " + summary + "\n");
     }
 
     static String usage(ShellCommand command) {

@@ -60,7 +60,7 @@ final class TerminalLines implements LineSource {
     }
 
     private static List<String> names(List<ShellCommand> commands) {
-        List<String> names = new ArrayList<>(ShellHelp.ownWords());
+        List<String> names = new ArrayList<>(ShellHelp.builtIns());
         commands.forEach(command -> names.add(command.name()));
         return names;
     }

@@ -11,45 +11,45 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the admin lock's lease, with the clock and sleeps controlled by the test. */
 class AdminLockTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
 
     private final AtomicLong nowNanos = new AtomicLong(5);
     private final Semaphore waits = new Semaphore(0);
 
-    private void later(int seconds) {
+    private void advance(int seconds) {
         nowNanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
     }
 
     /** Wakes the renewal thread once and waits for its lease request. */
-    private void renewal(FakeCluster cluster, int asked) throws InterruptedException {
+    private void triggerRenewal(FakeCluster cluster, int expectedRequests) throws InterruptedException {
         waits.release();
-        Await.until("the lease has been requested " + asked + " times", LIMIT, () -> cluster.master.messages.size() == asked);
+        Await.until("the lease has been requested " + expectedRequests + " times", TIMEOUT, () -> cluster.master.messages.size() == expectedRequests);
     }
 
     @Test
-    void itIsHeldAsLongAsItIsRenewedAndNotASecondLonger() throws Exception {
+    void heldOnlyWhileRenewed() throws Exception {
         try (FakeCluster cluster = new FakeCluster();
                 AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", nowNanos::get, time -> waits.acquire())) {
             lock.acquire(line -> { });
             assertThat(lock.isHeld()).isTrue();
-            later(4);
+            advance(4);
             lock.setActivity("volume.vacuum");
-            renewal(cluster, 2);
+            triggerRenewal(cluster, 2);
             assertThat(cluster.master.messages).containsExactly("", "volume.vacuum");
-            later(9);
+            advance(9);
             // The response to the renewal may not have arrived yet.
-            Await.until("held 13 s after acquisition and 9 s after renewal", LIMIT, lock::isHeld);
+            Await.until("held 13 s after acquisition and 9 s after renewal", TIMEOUT, lock::isHeld);
 
             cluster.master.otherHolder = "10.0.0.1";
-            cluster.master.refusals.set(Integer.MAX_VALUE);
-            renewal(cluster, 3);
-            Await.until("the lock is lost", LIMIT, lock::isLost);
+            cluster.master.rejections.set(Integer.MAX_VALUE);
+            triggerRenewal(cluster, 3);
+            Await.until("the lock is lost", TIMEOUT, lock::isLost);
             assertThat(lock.confirm()).isFalse();
 
             // Another client may have changed the cluster since, so the lock must not be silently reacquired.
             cluster.master.otherHolder = "";
             waits.release(3);
-            Await.until("all wake-ups are consumed", LIMIT, () -> waits.availablePermits() == 0);
+            Await.until("all wake-ups are consumed", TIMEOUT, () -> waits.availablePermits() == 0);
             assertThat(cluster.master.messages).hasSize(3);
             assertThat(lock.isHeld()).isFalse();
         }
@@ -57,22 +57,22 @@ class AdminLockTest {
 
     /** The upper half of the token shows whether another client held the lock in between. */
     @Test
-    void anExpiredLeaseIsRenewedUnlessSomebodyElseHadTheLock() throws Exception {
+    void renewsExpiredLeaseUnlessAnotherClientHeldLock() throws Exception {
         try (FakeCluster cluster = new FakeCluster();
                 AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", nowNanos::get, time -> waits.acquire())) {
             cluster.master.token.set(5L << 32 | 1);
             lock.acquire(line -> { });
-            later(8);
+            advance(8);
             cluster.master.token.set(5L << 32 | 2);
             assertThat(lock.confirm()).isTrue();
             assertThat(cluster.master.messages).as("renewed, because two seconds is too short for a change").hasSize(2);
-            later(3600);
+            advance(3600);
             cluster.master.token.set(5L << 32 | 3);
             assertThat(lock.isHeld()).isFalse();
             assertThat(lock.confirm()).isTrue();
             assertThat(lock.isHeld()).isTrue();
 
-            later(11);
+            advance(11);
             cluster.master.token.set(6L << 32 | 4);
             assertThat(lock.confirm()).isFalse();
             assertThat(lock.isLost()).isTrue();

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that the shell shows the problems reported by the masters. */
 class ClusterHealthTest {
-    private static final ClusterHealth FINE = ClusterHealth.newBuilder().setSelf("127.0.0.1:9333").setLeads(true).build();
+    private static final ClusterHealth HEALTHY = ClusterHealth.newBuilder().setSelf("127.0.0.1:9333").setLeads(true).build();
     private static final DownServer DOWN = DownServer.newBuilder().setServer("10.0.0.7:8080").setDataCenter("dc1").setRack("r2")
             .setSinceEpochSeconds(1_700_000_000).setVolumes(7).build();
 
@@ -46,15 +46,15 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aHealthyClusterPasses() throws Exception {
-        cluster.health.says = Optional.of(FINE);
+    void healthyClusterPasses() throws Exception {
+        cluster.health.report = Optional.of(HEALTHY);
         assertThat(cluster.shell("cluster.check")).isTrue();
         assertThat(cluster.shell("cluster.ps")).isTrue();
         assertThat(cluster.out()).doesNotContain("down", "offline");
     }
 
     @Test
-    void aServerIsForgottenOrTheReasonSaidWhyNot() throws Exception {
+    void forgetRemovesServerOrReportsWhyNot() throws Exception {
         assertThat(cluster.shell("cluster.forget")).isFalse();
         assertThat(cluster.err()).contains("-node is required");
         assertThat(cluster.shell("cluster.forget -node=10.0.0.7:8080")).isFalse();
@@ -64,8 +64,8 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aVolumeServerThatIsDownIsNamedAndFailsTheCheck() throws Exception {
-        cluster.health.says = Optional.of(FINE.toBuilder().addDown(DOWN).setDownInAll(3).build());
+    void downVolumeServerFailsCheck() throws Exception {
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().addDown(DOWN).setDownInAll(3).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out()).contains("volume server 10.0.0.7:8080 (data center dc1, rack r2, 7 volumes) has been down since" + " 2023-11-14T22:13:20Z; restart it",
                 "cluster.forget -node=10.0.0.7:8080", "2 more volume servers are down");
@@ -83,26 +83,26 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aFilerThatIsAwayIsNamedAndCanBeForgotten() throws Exception {
+    void reportsAndForgetsOfflineFiler() throws Exception {
         RegisteredFiler.Builder filer = RegisteredFiler.newBuilder().setStore(5).setGroup("old").setAddress("10.0.0.8:8888.18888");
-        cluster.health.says = Optional.of(FINE.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer)).build());
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer)).build());
         assertThat(cluster.shell("cluster.check")).as("it may just be reconnecting after a leader change").isTrue();
         filer.setAwaySinceEpochSeconds(1_700_000_000);
-        cluster.health.says = Optional.of(FINE.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer)).build());
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer)).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out()).contains(
                 "filer 10.0.0.8:8888 in group old is offline (since 2023-11-14T22:13:20Z); restart it,",
                 "cluster.forget -filer=10.0.0.8:8888.");
         for (String command : List.of("cluster.check", "cluster.ps")) {
             cluster.shell(command + " -o=json");
-            JsonNode away = new JsonMapper().readTree(cluster.out()).get("filersAway").get(0);
-            assertThat(away.get("filer").asString()).isEqualTo("10.0.0.8:8888");
-            assertThat(away.get("group").asString()).isEqualTo("old");
+            JsonNode offline = new JsonMapper().readTree(cluster.out()).get("filersAway").get(0);
+            assertThat(offline.get("filer").asString()).isEqualTo("10.0.0.8:8888");
+            assertThat(offline.get("group").asString()).isEqualTo("old");
         }
         assertThat(cluster.shell("cluster.ps")).isTrue();
         assertThat(cluster.out()).contains("* offline filers 1\n  * filer 10.0.0.8:8888 in group old is offline (since");
         RegisteredFiler.Builder next = RegisteredFiler.newBuilder().setStore(6).setAddress("10.0.0.8:8888.18888");
-        cluster.health.says = Optional.of(FINE.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer))
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().addFilers(KnownNames.newBuilder().setFiler(filer))
                 .addFilers(KnownNames.newBuilder().setFiler(next).setServed(true)).build());
         cluster.shell("cluster.check");
         assertThat(cluster.out()).as("a filer with a new store runs at the same address").contains("filer 10.0.0.8:8888 in group old (previous metadata store) is offline");
@@ -113,8 +113,8 @@ class ClusterHealthTest {
     }
 
     @Test
-    void everythingElseThatTheLeaderKnowsIsNamed() throws Exception {
-        cluster.health.says = Optional.of(FINE.toBuilder()
+    void reportsAllOtherLeaderProblems() throws Exception {
+        cluster.health.report = Optional.of(HEALTHY.toBuilder()
                 .setWaitsFor("an operator: -peers lists masters of another cluster")
                 .addMasters(master("10.0.0.1:9333.19333", MasterPulse.PULSE_LEADS, 0))
                 .addMasters(master("10.0.0.2:9333.19333", MasterPulse.PULSE_SILENT, 1200))
@@ -136,22 +136,22 @@ class ClusterHealthTest {
     }
 
     @Test
-    void pausedRepairsAreAProblem() throws Exception {
-        cluster.health.says = Optional.of(FINE.toBuilder().setRepairInstructions(
+    void pausedRepairsFailCheck() throws Exception {
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().setRepairInstructions(
                 RepairInstructions.newBuilder().setPausedEpochSeconds(1_700_000_000).setPausedBy("root at a")).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out()).contains("repairs have been paused since 2023-11-14T22:13:20Z by root at a;" + " missing replicas are not being recreated");
     }
 
     @Test
-    void repairsAreListedAndChanged() throws Exception {
+    void listsAndControlsRepairs() throws Exception {
         assertThat(cluster.shell("cluster.repairs")).isFalse();
         assertThat(cluster.err()).contains("the leader is a SeaweedFS master");
         VolumeRepair running = VolumeRepair.newBuilder().setVolumeId(7).setState(RepairState.REPAIR_RUNNING).setText("volume 7 has 1 copy")
                 .setSource("a:1").setTarget("b:1").setBytes(400 << 20).setCopiedBytes(100 << 20).setMillis(10_000).build();
         VolumeRepair postponed = VolumeRepair.newBuilder().setVolumeId(8).setState(RepairState.REPAIR_POSTPONED).setText("volume 8 too")
                 .setEpochSeconds(1_700_000_000).build();
-        cluster.health.says = Optional.of(FINE.toBuilder().addRepairs(AutomaticRepair.newBuilder().setWhat("Copies").setWaiting(1)
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().addRepairs(AutomaticRepair.newBuilder().setWhat("Copies").setWaiting(1)
                 .addStuck("volume 9 has no room").addRepairs(running).addRepairs(postponed)).build());
         assertThat(cluster.shell("cluster.repairs")).isTrue();
         assertThat(cluster.out()).isEqualTo("""
@@ -173,10 +173,10 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aMasterThatCannotBeReachedIsNamedOnce() throws Exception {
+    void reportsUnreachableMasterOnce() throws Exception {
         // Port 1 refuses connections immediately.
         cluster.master.masters.add("127.0.0.9:9334.1");
-        cluster.health.says = Optional.of(FINE.toBuilder().addMasters(master("127.0.0.9:9334.1", MasterPulse.PULSE_SILENT, 9)).build());
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().addMasters(master("127.0.0.9:9334.1", MasterPulse.PULSE_SILENT, 9)).build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out())
                 .containsOnlyOnce("health check failed on master 127.0.0.9:9334.1: server unreachable (UNAVAILABLE:" + " connection refused); check")
@@ -184,10 +184,10 @@ class ClusterHealthTest {
     }
 
     @Test
-    void withoutALeaderEachMasterSaysWhatItWaitsFor() throws Exception {
+    void reportsWhatEachMasterAwaitsWithoutLeader() throws Exception {
         cluster.timeout = Duration.ZERO;
-        cluster.master.names = Optional.of("");
-        cluster.health.says = Optional.of(ClusterHealth.newBuilder().setSelf("127.0.0.1:9333")
+        cluster.master.reportedLeader = Optional.of("");
+        cluster.health.report = Optional.of(ClusterHealth.newBuilder().setSelf("127.0.0.1:9333")
                 .setWaitsFor("10.0.0.2:9333 to respond").build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out()).isEqualTo("master 127.0.0.1:9333 is waiting for 10.0.0.2:9333 to respond\n");
@@ -197,9 +197,9 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aLeaderThatRefusesConnectionsIsToldInOneLine() throws Exception {
+    void reportsRefusedLeaderConnectionInOneLine() throws Exception {
         cluster.timeout = Duration.ZERO;
-        cluster.master.names = Optional.of("127.0.0.9:9334.1");
+        cluster.master.reportedLeader = Optional.of("127.0.0.9:9334.1");
         assertThat(cluster.shell("collection.list")).isFalse();
         assertThat(cluster.err()).contains("(last error: UNAVAILABLE: connection refused); check").hasLineCount(1);
     }

@@ -7,14 +7,14 @@ import java.util.Map;
 
 /** Flags and arguments that make each command contact a server. */
 final class CommandLines {
-    static final String NEAR = "127.0.0.1:8080";
-    static final String FAR = "127.0.0.1:8081";
+    static final String FIRST_SERVER = "127.0.0.1:8080";
+    static final String SECOND_SERVER = "127.0.0.1:8081";
 
     /** Commands that contact no server: they only sleep, print, or fail. */
-    static final List<String> ASK_NOBODY = List.of("sleep", "fs.pwd", "fs.meta.notify");
+    static final List<String> LOCAL_COMMANDS = List.of("sleep", "fs.pwd", "fs.meta.notify");
 
     static final Map<String, String> ALL = Map.ofEntries(
-            entry("cluster.check", ""), entry("cluster.filers", ""), entry("cluster.forget", "-node=" + NEAR), entry("cluster.ps", ""),
+            entry("cluster.check", ""), entry("cluster.filers", ""), entry("cluster.forget", "-node=" + FIRST_SERVER), entry("cluster.ps", ""),
             entry("cluster.raft.add", "-id=10.0.0.3:9333"), entry("cluster.raft.ps", ""),
             entry("cluster.raft.remove", "-id=10.0.0.2:9333"), entry("cluster.raft.transferLeader", ""), entry("cluster.status", ""),
             entry("cluster.repairs", ""),
@@ -57,15 +57,15 @@ final class CommandLines {
             entry("s3.user.show", "-name=anna"),
             entry("volume.balance", "-apply"), entry("volume.check.disk", ""),
             entry("volume.configure.replication", "-volumeId=3 -replication=001"),
-            entry("volume.copy", "-source=" + NEAR + " -target=" + FAR + " -volumeId=3"),
-            entry("volume.delete", "-node=" + NEAR + " -volumeId=3"), entry("volume.deleteEmpty", "-quietFor=1s -apply"),
+            entry("volume.copy", "-source=" + FIRST_SERVER + " -target=" + SECOND_SERVER + " -volumeId=3"),
+            entry("volume.delete", "-node=" + FIRST_SERVER + " -volumeId=3"), entry("volume.deleteEmpty", "-quietFor=1s -apply"),
             entry("volume.fix.replication", "-apply -retry=0"), entry("volume.fsck", ""), entry("volume.grow", "-collection=pics"),
-            entry("volume.list", ""), entry("volume.mark", "-node=" + NEAR + " -volumeId=3 -readonly"),
-            entry("volume.merge", "-volumeId=4"), entry("volume.mount", "-node=" + NEAR + " -volumeId=3"),
-            entry("volume.move", "-source=" + NEAR + " -target=" + FAR + " -volumeId=3"), entry("volume.scrub", ""),
-            entry("volume.unmount", "-node=" + NEAR + " -volumeId=3"), entry("volume.vacuum", ""), entry("volume.vacuum.disable", ""),
+            entry("volume.list", ""), entry("volume.mark", "-node=" + FIRST_SERVER + " -volumeId=3 -readonly"),
+            entry("volume.merge", "-volumeId=4"), entry("volume.mount", "-node=" + FIRST_SERVER + " -volumeId=3"),
+            entry("volume.move", "-source=" + FIRST_SERVER + " -target=" + SECOND_SERVER + " -volumeId=3"), entry("volume.scrub", ""),
+            entry("volume.unmount", "-node=" + FIRST_SERVER + " -volumeId=3"), entry("volume.vacuum", ""), entry("volume.vacuum.disable", ""),
             entry("volume.vacuum.enable", ""),
-            entry("volumeServer.evacuate", "-node=" + NEAR + " -apply"), entry("volumeServer.leave", "-node=" + NEAR + " -apply"),
+            entry("volumeServer.evacuate", "-node=" + FIRST_SERVER + " -apply"), entry("volumeServer.leave", "-node=" + FIRST_SERVER + " -apply"),
             entry("volumeServer.state", ""));
 
     private CommandLines() {}

@@ -74,25 +74,25 @@ final class FakeCluster implements AutoCloseable {
     }
 
     /** Returns a view of this cluster in which servers can be made unresponsive. */
-    SilentServers silentServers() {
-        return new SilentServers(channels);
+    SimulatedHangs unresponsiveServers() {
+        return new SimulatedHangs(channels);
     }
 
     /** Result of a shell run. */
-    record Ended(boolean isGood, String out, String err) {}
+    record ShellResult(boolean succeeded, String out, String err) {}
 
     /**
      * Runs a shell with the {@code weed shell} defaults while some servers are unresponsive.
      *
      * @param pause the shell's sleeper
      */
-    Ended shellBeside(SilentServers servers, Sleeper pause, Optional<ServerAddress> filer, String... lines)
+    ShellResult shellWith(SimulatedHangs servers, Sleeper pause, Optional<ServerAddress> filer, String... lines)
             throws IOException, InterruptedException {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         ShellOptions options = new ShellOptions(List.of(master.address), filer, "", Duration.ofSeconds(30), ClientTls.NONE);
-        boolean isGood = new Shell(options, context(lines, printed, errors, servers, pause), servers.channels()).run();
-        return new Ended(isGood, printed.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
+        boolean succeeded = new Shell(options, context(lines, printed, errors, servers, pause), servers.channels()).run();
+        return new ShellResult(succeeded, printed.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }
 
     /** Returns a master client with its own retry timeout. */

@@ -17,23 +17,23 @@ import java.util.Optional;
  * call.
  */
 final class FakeHealth extends MastersImplBase {
-    volatile Optional<ClusterHealth> says = Optional.empty();
+    volatile Optional<ClusterHealth> report = Optional.empty();
 
     @Override
-    public void health(HealthRequest request, StreamObserver<ClusterHealth> answer) {
-        if (says.isPresent()) FakeMaster.end(answer, says.get());
-        else answer.onError(Status.UNIMPLEMENTED.asRuntimeException());
+    public void health(HealthRequest request, StreamObserver<ClusterHealth> observer) {
+        if (report.isPresent()) FakeMaster.respond(observer, report.get());
+        else observer.onError(Status.UNIMPLEMENTED.asRuntimeException());
     }
 
     @Override
-    public void changeRepairs(ChangeRepairsRequest request, StreamObserver<ChangeRepairsResponse> answer) {
-        String asked = TextFormat.printer().emittingSingleLine(true).printToString(request);
-        FakeMaster.end(answer, ChangeRepairsResponse.newBuilder().setResult(asked).build());
+    public void changeRepairs(ChangeRepairsRequest request, StreamObserver<ChangeRepairsResponse> observer) {
+        String description = TextFormat.printer().emittingSingleLine(true).printToString(request);
+        FakeMaster.respond(observer, ChangeRepairsResponse.newBuilder().setResult(description).build());
     }
 
     @Override
-    public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> answer) {
-        if (request.getForce() || request.getIsFiler()) FakeMaster.end(answer, ForgetServerResponse.newBuilder().setVolumes(7).build());
-        else answer.onError(Status.FAILED_PRECONDITION.withDescription(request.getServer() + " is responding").asRuntimeException());
+    public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> observer) {
+        if (request.getForce() || request.getIsFiler()) FakeMaster.respond(observer, ForgetServerResponse.newBuilder().setVolumes(7).build());
+        else observer.onError(Status.FAILED_PRECONDITION.withDescription(request.getServer() + " is responding").asRuntimeException());
     }
 }

@@ -61,17 +61,17 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     final AtomicInteger releases = new AtomicInteger();
     volatile ServerAddress address = ServerAddress.of("127.0.0.1", 1);
     /** Overrides the leader that this master reports; an empty string means no leader. */
-    volatile Optional<String> names = Optional.empty();
+    volatile Optional<String> reportedLeader = Optional.empty();
     volatile int volumeServerGrpcPort;
     volatile int maxVolumes = 8;
     /** Erasure-coded volumes on the volume server. */
-    final List<VolumeEcShardInformationMessage> coded = new CopyOnWriteArrayList<>();
+    final List<VolumeEcShardInformationMessage> ecVolumes = new CopyOnWriteArrayList<>();
     /** Additional volume servers in the topology, besides the fake one. */
     final List<DataNodeInfo> moreServers = new CopyOnWriteArrayList<>();
     /** Another client that holds the lock; empty for none. */
     volatile String otherHolder = "";
     /** Number of lease requests to reject before the other holder releases the lock. */
-    final AtomicInteger refusals = new AtomicInteger();
+    final AtomicInteger rejections = new AtomicInteger();
     /** Token returned for every lease. */
     final AtomicLong token = new AtomicLong(7);
     /** Collections that are listed but have no volumes. */
@@ -79,7 +79,7 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     /** Runs before each vacuum. */
     volatile Runnable onVacuum = () -> { };
     /** If set, collection deletes report success but keep the volumes. */
-    volatile boolean deletesNothing;
+    volatile boolean ignoresDeletes;
 
     static VolumeInformationMessage.Builder volume(int id, String collection) {
         return VolumeInformationMessage.newBuilder().setId(id).setCollection(collection).setSize(1000 * id).setFileCount(10)
@@ -88,123 +88,123 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
 
     @Override
     public void getMasterConfiguration(
-            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> answer) {
-        end(answer, GetMasterConfigurationResponse.newBuilder().setLeader(names.orElseGet(address::withBothPorts)).build());
+            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
+        respond(observer, GetMasterConfigurationResponse.newBuilder().setLeader(reportedLeader.orElseGet(address::withBothPorts)).build());
     }
 
     @Override
-    public void volumeList(VolumeListRequest request, StreamObserver<VolumeListResponse> answer) {
+    public void volumeList(VolumeListRequest request, StreamObserver<VolumeListResponse> observer) {
         DiskInfo disk = DiskInfo.newBuilder().setVolumeCount(volumes.size()).setMaxVolumeCount(maxVolumes)
                 .setActiveVolumeCount(volumes.size()).setFreeVolumeCount(maxVolumes - volumes.size()).addAllVolumeInfos(volumes)
-                .addAllEcShardInfos(coded).build();
+                .addAllEcShardInfos(ecVolumes).build();
         DiskInfo summary = disk.toBuilder().clearVolumeInfos().build();
         DataNodeInfo node = DataNodeInfo.newBuilder().setId("127.0.0.1:" + FakeCluster.VOLUME_HTTP_PORT)
                 .setGrpcPort(volumeServerGrpcPort).putDiskInfos("", disk).build();
         RackInfo rack = RackInfo.newBuilder().setId("r1").addDataNodeInfos(node).addAllDataNodeInfos(moreServers)
                 .putDiskInfos("", summary).build();
         DataCenterInfo center = DataCenterInfo.newBuilder().setId("dc1").addRackInfos(rack).putDiskInfos("", summary).build();
-        end(answer, VolumeListResponse.newBuilder().setVolumeSizeLimitMb(30_720).setTopologyInfo(
+        respond(observer, VolumeListResponse.newBuilder().setVolumeSizeLimitMb(30_720).setTopologyInfo(
                 TopologyInfo.newBuilder().setId("topo").addDataCenterInfos(center).putDiskInfos("", summary)).build());
     }
 
     @Override
-    public void collectionList(CollectionListRequest request, StreamObserver<CollectionListResponse> answer) {
+    public void collectionList(CollectionListRequest request, StreamObserver<CollectionListResponse> observer) {
         CollectionListResponse.Builder list = CollectionListResponse.newBuilder();
         Stream.concat(volumes.stream().map(VolumeInformationMessage::getCollection), emptyCollections.stream()).distinct()
                 .forEach(name -> list.addCollections(Collection.newBuilder().setName(name)));
-        end(answer, list.build());
+        respond(observer, list.build());
     }
 
     @Override
-    public void collectionDelete(CollectionDeleteRequest request, StreamObserver<CollectionDeleteResponse> answer) {
-        if (!deletesNothing) volumes.removeIf(volume -> volume.getCollection().equals(request.getName()));
+    public void collectionDelete(CollectionDeleteRequest request, StreamObserver<CollectionDeleteResponse> observer) {
+        if (!ignoresDeletes) volumes.removeIf(volume -> volume.getCollection().equals(request.getName()));
         emptyCollections.remove(request.getName());
-        end(answer, CollectionDeleteResponse.getDefaultInstance());
+        respond(observer, CollectionDeleteResponse.getDefaultInstance());
     }
 
     @Override
-    public void vacuumVolume(VacuumVolumeRequest request, StreamObserver<VacuumVolumeResponse> answer) {
+    public void vacuumVolume(VacuumVolumeRequest request, StreamObserver<VacuumVolumeResponse> observer) {
         onVacuum.run();
         vacuums.add(request);
-        end(answer, VacuumVolumeResponse.getDefaultInstance());
+        respond(observer, VacuumVolumeResponse.getDefaultInstance());
     }
 
     @Override
-    public void listClusterNodes(ListClusterNodesRequest request, StreamObserver<ListClusterNodesResponse> answer) {
-        end(answer, ListClusterNodesResponse.getDefaultInstance());
+    public void listClusterNodes(ListClusterNodesRequest request, StreamObserver<ListClusterNodesResponse> observer) {
+        respond(observer, ListClusterNodesResponse.getDefaultInstance());
     }
 
     @Override
-    public void leaseAdminToken(LeaseAdminTokenRequest request, StreamObserver<LeaseAdminTokenResponse> answer) {
+    public void leaseAdminToken(LeaseAdminTokenRequest request, StreamObserver<LeaseAdminTokenResponse> observer) {
         messages.add(request.getMessage());
-        if (!otherHolder.isEmpty() && refusals.getAndDecrement() > 0) {
-            answer.onError(ErrorCode.LOCK_HELD.asException(Status.UNKNOWN.withDescription("already locked by " + otherHolder + ": ")));
+        if (!otherHolder.isEmpty() && rejections.getAndDecrement() > 0) {
+            observer.onError(ErrorCode.LOCK_HELD.asException(Status.UNKNOWN.withDescription("already locked by " + otherHolder + ": ")));
             return;
         }
         otherHolder = "";
-        end(answer, LeaseAdminTokenResponse.newBuilder().setToken(token.get()).setLockTsNs(8).build());
+        respond(observer, LeaseAdminTokenResponse.newBuilder().setToken(token.get()).setLockTsNs(8).build());
     }
 
     @Override
-    public void getAdminLockStatus(GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> answer) {
-        end(answer, GetAdminLockStatusResponse.newBuilder()
+    public void getAdminLockStatus(GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> observer) {
+        respond(observer, GetAdminLockStatusResponse.newBuilder()
                 .setIsLocked(!otherHolder.isEmpty()).setClientName(otherHolder).setMessage("volume.balance").build());
     }
 
     @Override
-    public void releaseAdminToken(ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> answer) {
+    public void releaseAdminToken(ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> observer) {
         if (request.getPreviousToken() == token.get() && request.getPreviousLockTime() == 8) releases.incrementAndGet();
-        end(answer, ReleaseAdminTokenResponse.getDefaultInstance());
+        respond(observer, ReleaseAdminTokenResponse.getDefaultInstance());
     }
 
     @Override
-    public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
-        end(answer, PingResponse.newBuilder().setStartTimeNs(1_000_000).setRemoteTimeNs(2_500_000).setStopTimeNs(3_000_000).build());
+    public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
+        respond(observer, PingResponse.newBuilder().setStartTimeNs(1_000_000).setRemoteTimeNs(2_500_000).setStopTimeNs(3_000_000).build());
     }
 
     @Override
     public void raftListClusterServers(
-            RaftListClusterServersRequest request, StreamObserver<RaftListClusterServersResponse> answer) {
+            RaftListClusterServersRequest request, StreamObserver<RaftListClusterServersResponse> observer) {
         RaftListClusterServersResponse.Builder list = RaftListClusterServersResponse.newBuilder();
         masters.forEach(id -> list.addClusterServers(ClusterServers.newBuilder().setId(id).setAddress("grpc of " + id)
                 .setSuffrage("Voter").setIsLeader(id.equals(masters.getFirst()))));
-        end(answer, list.build());
+        respond(observer, list.build());
     }
 
     @Override
-    public void raftAddServer(RaftAddServerRequest request, StreamObserver<RaftAddServerResponse> answer) {
+    public void raftAddServer(RaftAddServerRequest request, StreamObserver<RaftAddServerResponse> observer) {
         masters.add(request.getId());
-        end(answer, RaftAddServerResponse.getDefaultInstance());
+        respond(observer, RaftAddServerResponse.getDefaultInstance());
     }
 
     @Override
-    public void raftRemoveServer(RaftRemoveServerRequest request, StreamObserver<RaftRemoveServerResponse> answer) {
+    public void raftRemoveServer(RaftRemoveServerRequest request, StreamObserver<RaftRemoveServerResponse> observer) {
         ServerAddress gone = ServerAddress.parse(request.getId());
         if (masters.removeIf(id -> ServerAddress.parse(id).isSameServer(gone))) {
-            end(answer, RaftRemoveServerResponse.getDefaultInstance());
+            respond(observer, RaftRemoveServerResponse.getDefaultInstance());
         } else {
-            answer.onError(Status.FAILED_PRECONDITION.withDescription(request.getId() + " is not a member").asRuntimeException());
+            observer.onError(Status.FAILED_PRECONDITION.withDescription(request.getId() + " is not a member").asRuntimeException());
         }
     }
 
     @Override
     public void raftLeadershipTransfer(
-            RaftLeadershipTransferRequest request, StreamObserver<RaftLeadershipTransferResponse> answer) {
+            RaftLeadershipTransferRequest request, StreamObserver<RaftLeadershipTransferResponse> observer) {
         transfers.incrementAndGet();
         String before = masters.getFirst();
         String next = request.getTargetId().isEmpty() ? masters.get(1) : request.getTargetId();
         masters.remove(next);
         masters.addFirst(next);
-        end(answer, RaftLeadershipTransferResponse.newBuilder().setPreviousLeader(before).setNewLeader(next).build());
+        respond(observer, RaftLeadershipTransferResponse.newBuilder().setPreviousLeader(before).setNewLeader(next).build());
     }
 
-    static <T> void end(StreamObserver<T> answer, T value) {
-        answer.onNext(value);
-        answer.onCompleted();
+    static <T> void respond(StreamObserver<T> observer, T value) {
+        observer.onNext(value);
+        observer.onCompleted();
     }
 
     /** Sets the read-only flag of a volume. */
-    void change(int id, boolean readOnly) {
+    void setReadOnly(int id, boolean readOnly) {
         List<VolumeInformationMessage> changed = new ArrayList<>();
         for (VolumeInformationMessage volume : volumes) {
             changed.add(volume.getId() == id ? volume.toBuilder().setReadOnly(readOnly).build() : volume);

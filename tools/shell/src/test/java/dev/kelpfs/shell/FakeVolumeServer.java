@@ -29,9 +29,9 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
     /** Response to scrub requests. */
     volatile ScrubVolumeResponse scrub = ScrubVolumeResponse.newBuilder().setTotalVolumes(2).setTotalFiles(20).build();
     /** If set, mark requests succeed but have no effect. */
-    volatile boolean forgetsMarks;
+    volatile boolean ignoresMarks;
     /** If set, the server cannot reach the master. */
-    volatile boolean isCutOff;
+    volatile boolean isPartitioned;
 
     /** Runs before each mark. */
     volatile Runnable onMark = () -> { };
@@ -41,51 +41,51 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     @Override
-    public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> answer) {
+    public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> observer) {
         onMark.run();
         marks.add(request);
-        if (!forgetsMarks) master.change(request.getVolumeId(), true);
-        FakeMaster.end(answer, VolumeMarkReadonlyResponse.getDefaultInstance());
+        if (!ignoresMarks) master.setReadOnly(request.getVolumeId(), true);
+        FakeMaster.respond(observer, VolumeMarkReadonlyResponse.getDefaultInstance());
     }
 
     @Override
-    public void volumeMarkWritable(VolumeMarkWritableRequest request, StreamObserver<VolumeMarkWritableResponse> answer) {
-        if (!forgetsMarks) master.change(request.getVolumeId(), false);
-        FakeMaster.end(answer, VolumeMarkWritableResponse.getDefaultInstance());
+    public void volumeMarkWritable(VolumeMarkWritableRequest request, StreamObserver<VolumeMarkWritableResponse> observer) {
+        if (!ignoresMarks) master.setReadOnly(request.getVolumeId(), false);
+        FakeMaster.respond(observer, VolumeMarkWritableResponse.getDefaultInstance());
     }
 
     @Override
-    public void scrubVolume(ScrubVolumeRequest request, StreamObserver<ScrubVolumeResponse> answer) {
+    public void scrubVolume(ScrubVolumeRequest request, StreamObserver<ScrubVolumeResponse> observer) {
         scrubs.add(request);
-        FakeMaster.end(answer, scrub);
+        FakeMaster.respond(observer, scrub);
     }
 
     @Override
-    public void volumeStatus(VolumeStatusRequest request, StreamObserver<VolumeStatusResponse> answer) {
+    public void volumeStatus(VolumeStatusRequest request, StreamObserver<VolumeStatusResponse> observer) {
         master.volumes.stream().filter(volume -> volume.getId() == request.getVolumeId()).findFirst().ifPresentOrElse(
-                volume -> FakeMaster.end(answer, VolumeStatusResponse.newBuilder().setIsReadOnly(volume.getReadOnly()).build()),
-                () -> answer.onError(
+                volume -> FakeMaster.respond(observer, VolumeStatusResponse.newBuilder().setIsReadOnly(volume.getReadOnly()).build()),
+                () -> observer.onError(
                         ErrorCode.VOLUME_NOT_FOUND.asException(
                                 Status.UNKNOWN.withDescription("not found volume id " + request.getVolumeId()))));
     }
 
     @Override
-    public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> answer) {
+    public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> observer) {
         master.volumes.removeIf(volume -> volume.getId() == request.getVolumeId());
-        FakeMaster.end(answer, VolumeDeleteResponse.getDefaultInstance());
+        FakeMaster.respond(observer, VolumeDeleteResponse.getDefaultInstance());
     }
 
     @Override
-    public void volumeServerStatus(VolumeServerStatusRequest request, StreamObserver<VolumeServerStatusResponse> answer) {
-        FakeMaster.end(answer, VolumeServerStatusResponse.newBuilder().setVersion("4.44").build());
+    public void volumeServerStatus(VolumeServerStatusRequest request, StreamObserver<VolumeServerStatusResponse> observer) {
+        FakeMaster.respond(observer, VolumeServerStatusResponse.newBuilder().setVersion("4.44").build());
     }
 
     @Override
-    public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
-        if (isCutOff) {
-            answer.onError(Status.UNKNOWN.withDescription("no route to " + request.getTarget()).asRuntimeException());
+    public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
+        if (isPartitioned) {
+            observer.onError(Status.UNKNOWN.withDescription("no route to " + request.getTarget()).asRuntimeException());
             return;
         }
-        FakeMaster.end(answer, PingResponse.newBuilder().setStartTimeNs(0).setRemoteTimeNs(0).setStopTimeNs(0).build());
+        FakeMaster.respond(observer, PingResponse.newBuilder().setStartTimeNs(0).setRemoteTimeNs(0).setStopTimeNs(0).build());
     }
 }

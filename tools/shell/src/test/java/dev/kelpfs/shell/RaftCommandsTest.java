@@ -23,7 +23,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void theMastersAreListedWithTheirLeader() throws Exception {
+    void listsMastersAndLeader() throws Exception {
         assertThat(cluster.shell("cluster.raft.ps")).isTrue();
         assertThat(cluster.out()).isEqualTo("the raft cluster has 2 servers\n"
                 + "  * " + FIRST + " grpc of " + FIRST + " (Leader)\n"
@@ -34,7 +34,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void aMasterIsAddedAndShown() throws Exception {
+    void addsMaster() throws Exception {
         assertThat(cluster.shell("cluster.raft.add -id=10.0.0.3:9333")).isTrue();
         assertThat(cluster.out()).contains("3 servers", "  * 10.0.0.3:9333 ");
 
@@ -48,14 +48,14 @@ class RaftCommandsTest {
     }
 
     @Test
-    void aLeaderHandsOverBeforeItIsRemoved() throws Exception {
+    void transfersLeadershipBeforeRemovingLeader() throws Exception {
         assertThat(cluster.shell("cluster.raft.remove -id=" + FIRST)).isTrue();
         assertThat(cluster.out()).contains("1 servers", "  * " + SECOND).doesNotContain(FIRST);
         assertThat(cluster.master.transfers).hasValue(1);
     }
 
     @Test
-    void aFollowerIsRemovedWithoutAChangeOfTheLeader() throws Exception {
+    void removesFollowerWithoutLeaderChange() throws Exception {
         assertThat(cluster.shell("cluster.raft.remove -id=" + SECOND)).isTrue();
         assertThat(cluster.master.transfers).hasValue(0);
 
@@ -64,7 +64,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void leadershipGoesToTheOneThatIsNamedOrToAny() throws Exception {
+    void transfersLeadershipToGivenOrAnyMaster() throws Exception {
         assertThat(cluster.shell("cluster.raft.transferLeader -id=" + SECOND)).isTrue();
         assertThat(cluster.out()).endsWith("leadership transferred from " + FIRST + " to " + SECOND + "\n");
         assertThat(cluster.shell("cluster.raft.transferLeader")).isTrue();

@@ -31,7 +31,7 @@ class ShellTest {
     }
 
     @BeforeEach
-    void fill() {
+    void addVolumes() {
         cluster.master.volumes.add(FakeMaster.volume(3, "").build());
         cluster.master.volumes.add(FakeMaster.volume(7, "pics").setReadOnly(true).setReplicaPlacement(1).build());
     }
@@ -51,7 +51,7 @@ class ShellTest {
     }
 
     @Test
-    void aFailureDoesNotStopWhatFollowsAndIsRememberedForTheEnd() throws Exception {
+    void continuesAfterFailureAndReportsItOnExit() throws Exception {
         assertThat(cluster.shell("volume.lst; collection.list")).isFalse();
         assertThat(cluster.err()).contains("unknown command: volume.lst", "did you mean volume.list?");
         assertThat(cluster.out()).contains("Total 2 collections.");
@@ -65,12 +65,12 @@ class ShellTest {
     }
 
     @Test
-    void eventsHaveWhatChangesTheClusterWithoutSecrets() {
+    void auditsMutatingCommandsWithSecretsRedacted() {
         assertThat(Stream.of("volume.list", "volume.balance", "volume.balance -apply", "volume.balance -force", "ec.encode -volumeId=7",
                 "ec.encode -volumeId=7 -apply=false", "s3.bucket.quota -name=a", "s3.bucket.quota -name=a -op=remove", "volume.fsck",
                 "fs.rm -r /a", "lock", "remote.cache -dir=/a -dryRun").filter(ShellTest::changes)).containsExactly("volume.balance -apply",
                         "volume.balance -force", "ec.encode -volumeId=7", "s3.bucket.quota -name=a -op=remove", "fs.rm -r /a");
-        assertThat(ShellCommands.all().stream().map(ShellCommand::name)).containsAll(ChangeRecorder.CHANGING.keySet());
+        assertThat(ShellCommands.all().stream().map(ShellCommand::name)).containsAll(ChangeRecorder.MUTATING_FLAGS.keySet());
         assertThat(ChangeRecorder.text(ShellLine.words("s3.configure -access_key=ID -secret_key=S -user 'a b' -secret_key S"
                 + " -x=https://u:p@host/a?token=S"))).isEqualTo("s3.configure -access_key=ID -secret_key=… -user 'a b' -secret_key …"
                         + " -x=https://host/…");
@@ -80,11 +80,11 @@ class ShellTest {
         List<String> words = ShellLine.words(line);
         ShellCommand command = ShellCommands.all().stream().filter(each -> each.name().equals(words.getFirst())).findFirst().orElseThrow();
         ParseResult read = new CommandLine(command.flags(), Map.of(), file -> Optional.empty()).read(words.subList(1, words.size()));
-        return read instanceof ParseResult.Parsed(var flags, var _) && ChangeRecorder.changes(command, flags);
+        return read instanceof ParseResult.Parsed(var flags, var _) && ChangeRecorder.isMutating(command, flags);
     }
 
     @Test
-    void whatChangesTheClusterNeedsTheLock() throws Exception {
+    void mutatingCommandRequiresLock() throws Exception {
         assertThat(cluster.shell("volume.delete -node=127.0.0.1:8080 -volumeId=3")).isFalse();
         assertThat(cluster.err()).isEqualTo(
                 "error: volume.delete: changing the cluster requires the admin lock; run lock first\n");
@@ -93,25 +93,25 @@ class ShellTest {
         assertThat(cluster.shell("lock; volume.delete -node=127.0.0.1:8080 -volumeId=3; unlock; unlock")).isTrue();
         assertThat(cluster.out()).startsWith("deleted volume 3 from 127.0.0.1:8080");
         assertThat(cluster.master.volumes).hasSize(1);
-        Await.until("the lock is released", Await.LONGEST, () -> cluster.master.releases.get() == 1);
+        Await.until("the lock is released", Await.MAX_TIMEOUT, () -> cluster.master.releases.get() == 1);
     }
 
     @Test
-    void theLockIsGivenBackAtTheEnd() throws Exception {
+    void releasesLockOnExit() throws Exception {
         assertThat(cluster.shell("lock")).isTrue();
-        Await.until("the lock is released", Await.LONGEST, () -> cluster.master.releases.get() == 1);
+        Await.until("the lock is released", Await.MAX_TIMEOUT, () -> cluster.master.releases.get() == 1);
     }
 
     @Test
-    void whoHasTheLockIsSaidAndItIsWaitedFor() throws Exception {
+    void reportsLockHolderAndWaits() throws Exception {
         cluster.master.otherHolder = "10.0.0.1";
-        cluster.master.refusals.set(2);
+        cluster.master.rejections.set(2);
         assertThat(cluster.shell("lock")).isTrue();
         assertThat(cluster.err()).isEqualTo("waiting for the lock, currently held by 10.0.0.1 (volume.balance)\nlock acquired\n");
     }
 
     @Test
-    void volumesAreListedAsATree() throws Exception {
+    void listsVolumesAsTree() throws Exception {
         assertThat(cluster.shell("volume.list")).isTrue();
         assertThat(cluster.out()).isEqualTo("""
                 Topology volumeSizeLimit:30720 MB hdd(volume:2/8 active:2 free:6 remote:0)
@@ -132,7 +132,7 @@ class ShellTest {
     }
 
     @Test
-    void theTreeCanBeNarrowedDown() throws Exception {
+    void filtersVolumeTree() throws Exception {
         assertThat(cluster.shell("volume.list -readonly", "volume.list -writable -v=4", "volume.list -collectionPattern=x*")).isTrue();
         String text = cluster.out();
         assertThat(text.lines().filter(line -> line.startsWith("          volume"))).singleElement().asString().contains("Id:7,");
@@ -154,14 +154,14 @@ class ShellTest {
     }
 
     @Test
-    void aVolumeIdInTwoCollectionsIsWarnedOf() throws Exception {
+    void warnsAboutVolumeIdInTwoCollections() throws Exception {
         cluster.master.volumes.add(FakeMaster.volume(7, "docs").build());
         assertThat(cluster.shell("volume.list -v=0")).isTrue();
         assertThat(cluster.err()).isEqualTo("warning: volume id 7 is used by 2 collections: \"docs\", \"pics\"\n");
     }
 
     @Test
-    void volumesAreMarkedAndTheMarkIsLookedAt() throws Exception {
+    void marksVolumesAndVerifiesResult() throws Exception {
         assertThat(cluster.shell("lock", "volume.mark -node 127.0.0.1:8080 -volumeId 3 -readonlyCanDelete")).isTrue();
         assertThat(cluster.volumeServer.marks).singleElement().satisfies(mark -> {
             assertThat(mark.getPersist()).isTrue();
@@ -170,13 +170,13 @@ class ShellTest {
         assertThat(cluster.shell("lock", "volume.mark -collection=pics -writable")).isTrue();
         assertThat(cluster.out()).contains("volume 7 on 127.0.0.1:8080.", " is now writable");
 
-        cluster.volumeServer.forgetsMarks = true;
+        cluster.volumeServer.ignoresMarks = true;
         assertThat(cluster.shell("lock", "volume.mark -collection=_default -writable")).isFalse();
         assertThat(cluster.err()).contains("failed to mark 1 of 1 replicas: volume 3", "still read-only");
     }
 
     @Test
-    void marksThatMakeNoSenseAreRefused() throws Exception {
+    void rejectsInvalidMarkArguments() throws Exception {
         assertThat(cluster.shell("lock", "volume.mark -collection=pics", "volume.mark -collection=pics -writable -readonly",
                 "volume.mark -node=127.0.0.1:8080 -writable", "volume.mark -node=10.1.1.1:8080 -volumeId=3 -writable",
                 "volume.mark -node=127.0.0.1:8080 -volumeId=9 -writable", "volume.mark -collection=no -readonly",
@@ -193,7 +193,7 @@ class ShellTest {
     }
 
     @Test
-    void theMasterVacuumsWhatItIsAskedTo() throws Exception {
+    void vacuumsRequestedVolumes() throws Exception {
         assertThat(cluster.shell("lock", "volume.vacuum -garbageThreshold=0.1 -volumeId=3,7", "volume.vacuum -collection pics")).isTrue();
         assertThat(cluster.master.vacuums).extracting(vacuum -> vacuum.getVolumeId()).containsExactly(3, 7, 0);
         assertThat(cluster.master.vacuums.getLast().getCollection()).isEqualTo("pics");
@@ -205,7 +205,7 @@ class ShellTest {
     }
 
     @Test
-    void serversScrubTheirVolumesAndABrokenOneIsAFailure() throws Exception {
+    void scrubFailsOnBrokenVolume() throws Exception {
         assertThat(cluster.shell("lock", "volume.scrub")).isTrue();
         assertThat(cluster.out()).contains(
                 ": 2 volumes with 20 files, 0 broken\n", "total: 1 servers, 2 volumes with 20 files, 0 broken\n");
@@ -232,7 +232,7 @@ class ShellTest {
     }
 
     @Test
-    void collectionsAreListedWithEveryVolumeCountedOnce() throws Exception {
+    void collectionListCountsEachVolumeOnce() throws Exception {
         cluster.master.volumes.add(FakeMaster.volume(7, "pics").setReplicaPlacement(1).build());
         assertThat(cluster.shell("collection.list")).isTrue();
         assertThat(cluster.out()).isEqualTo("""
@@ -247,7 +247,7 @@ class ShellTest {
     }
 
     @Test
-    void aCollectionIsDeletedOnlyWhenToldToApply() throws Exception {
+    void deletesCollectionOnlyWithApply() throws Exception {
         assertThat(cluster.shell("lock", "collection.delete -collection=pics")).isTrue();
         assertThat(cluster.out()).contains("would delete 1 volume replicas", "-apply");
         assertThat(cluster.master.volumes).hasSize(2);
@@ -260,7 +260,7 @@ class ShellTest {
     }
 
     @Test
-    void processesAreListed() throws Exception {
+    void listsProcesses() throws Exception {
         assertThat(cluster.shell("cluster.ps")).isTrue();
         assertThat(cluster.out()).contains("* masters 1\n  * 127.0.0.1:9333.", " (leader)\n", "* volume servers 1\n  * data center dc1\n"
                 + "    * rack r1\n      * 127.0.0.1:8080.", " 4.44\n");
@@ -271,12 +271,12 @@ class ShellTest {
     }
 
     @Test
-    void serversPingEachOtherAndAFailureIsOne() throws Exception {
+    void checkFailsWhenPingFails() throws Exception {
         assertThat(cluster.shell("cluster.check")).isTrue();
         assertThat(cluster.out()).contains("the cluster has 0 filers: []", "the cluster has 1 volume servers: [127.0.0.1:8080.",
                 "checking master 127.0.0.1:9333.", "ok round trip 2.000ms clock delta 0.500ms", "checking volume server 127.0.0.1:8080.");
 
-        cluster.volumeServer.isCutOff = true;
+        cluster.volumeServer.isPartitioned = true;
         cluster.master.maxVolumes = 0;
         assertThat(cluster.shell("cluster.check -o=json")).isFalse();
         JsonNode json = new JsonMapper().readTree(cluster.out());
@@ -294,7 +294,7 @@ class ShellTest {
     }
 
     @Test
-    void withoutAMasterACommandFailsAfterAWhileAndSaysWhereItLooked() throws Exception {
+    void timesOutWithoutMasterAndReportsAddresses() throws Exception {
         FakeCluster gone = new FakeCluster();
         gone.close();
         cluster.master.address = gone.master.address;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class TerminalLinesTest {
     @Test
-    void theHistoryOutlivesTheShell(TestDirectory directory) throws Exception {
+    void historyPersistsAcrossSessions(TestDirectory directory) throws Exception {
         Path history = directory.resolve("history");
         type(history, "help", "volume.list -v=0");
         type(history, "cluster.ps");
@@ -26,7 +26,7 @@ class TerminalLinesTest {
     }
 
     @Test
-    void aFileThatIsNoHistoryIsLeftAloneAndDoesNotStopTheShell(TestDirectory directory) throws Exception {
+    void ignoresInvalidHistoryFile(TestDirectory directory) throws Exception {
         Path history = directory.resolve("history");
         byte[] foreign = {(byte) 0xff, (byte) 0xfe, '\n'};
         Files.write(history, foreign);

@@ -24,7 +24,7 @@ public final class Gzip {
     private static final int FIRST_MAGIC = 0x1f;
     private static final int SECOND_MAGIC = 0x8b;
     /** Matches a q-value of 0, which means "not acceptable". SeaweedFS ignores it. */
-    private static final Pattern REFUSED = Pattern.compile("gzip\\s*;\\s*q=0(\\.0*)?\\s*(,|$)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern ZERO_QVALUE = Pattern.compile("gzip\\s*;\\s*q=0(\\.0*)?\\s*(,|$)", Pattern.CASE_INSENSITIVE);
 
     private Gzip() {}
 
@@ -34,7 +34,7 @@ public final class Gzip {
         if (accepted == null) return false;
         int gzip = accepted.indexOf("gzip");
         return gzip >= 0
-                && !(accepted.indexOf(';', gzip) > 0 && REFUSED.matcher(accepted).region(gzip, accepted.length()).lookingAt());
+                && !(accepted.indexOf(';', gzip) > 0 && ZERO_QVALUE.matcher(accepted).region(gzip, accepted.length()).lookingAt());
     }
 
     /** Returns whether files of this type should be compressed. Matches against the full type, including parameters. */
@@ -65,8 +65,8 @@ public final class Gzip {
      */
     public static Optional<List<ByteBuffer>> compress(List<ByteBuffer> data) {
         long plainBytes = data.stream().mapToLong(ByteBuffer::remaining).sum();
-        SegmentedOutputStream packed = new SegmentedOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed, COPY_BYTES)) {
+        SegmentedOutputStream compressed = new SegmentedOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed, COPY_BYTES)) {
             byte[] copy = new byte[COPY_BYTES];
             for (ByteBuffer part : data) {
                 ByteBuffer rest = part.duplicate();
@@ -74,20 +74,20 @@ public final class Gzip {
                     int count = Math.min(copy.length, rest.remaining());
                     rest.get(copy, 0, count);
                     out.write(copy, 0, count);
-                    if (!isWorthKeeping(packed.bytes(), plainBytes)) return Optional.empty();
+                    if (!isWorthKeeping(compressed.bytes(), plainBytes)) return Optional.empty();
                     // Lets other virtual threads run.
                     Thread.yield();
                 }
             }
-        } catch (IOException impossibleInMemory) {
-            throw new UncheckedIOException(impossibleInMemory);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
-        return isWorthKeeping(packed.bytes(), plainBytes) ? Optional.of(packed.pieces()) : Optional.empty();
+        return isWorthKeeping(compressed.bytes(), plainBytes) ? Optional.of(compressed.pieces()) : Optional.empty();
     }
 
     /** Decompresses gzip data. */
-    public static InputStream inflating(InputStream packed) throws IOException {
-        return new GZIPInputStream(packed, COPY_BYTES);
+    public static InputStream inflating(InputStream compressed) throws IOException {
+        return new GZIPInputStream(compressed, COPY_BYTES);
     }
 
     /**

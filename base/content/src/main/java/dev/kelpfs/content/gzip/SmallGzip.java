@@ -33,9 +33,9 @@ public final class SmallGzip {
     private static final int TRAILER_BYTES = 8;
     private static final int MAGIC = 0x1f8b;
     private static final byte DEFLATED = 8;
-    private static final int KEPT = 8;
-    private static final BlockingQueue<Deflater> DEFLATERS = new ArrayBlockingQueue<>(KEPT);
-    private static final BlockingQueue<Inflater> INFLATERS = new ArrayBlockingQueue<>(KEPT);
+    private static final int POOL_SIZE = 8;
+    private static final BlockingQueue<Deflater> DEFLATERS = new ArrayBlockingQueue<>(POOL_SIZE);
+    private static final BlockingQueue<Inflater> INFLATERS = new ArrayBlockingQueue<>(POOL_SIZE);
 
     private SmallGzip() {}
 
@@ -49,34 +49,34 @@ public final class SmallGzip {
         int bytes = 0;
         for (ByteBuffer part : data) bytes += part.remaining();
         // Output larger than the input would be discarded anyway.
-        ByteBuffer packed = ByteBuffer.allocate(HEADER_BYTES + TRAILER_BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
-        packed.put((byte) (MAGIC >> Byte.SIZE)).put((byte) MAGIC).put(DEFLATED).position(HEADER_BYTES);
+        ByteBuffer compressed = ByteBuffer.allocate(HEADER_BYTES + TRAILER_BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
+        compressed.put((byte) (MAGIC >> Byte.SIZE)).put((byte) MAGIC).put(DEFLATED).position(HEADER_BYTES);
         CRC32 sum = new CRC32();
-        Deflater kept = DEFLATERS.poll();
+        Deflater pooled = DEFLATERS.poll();
         // Higher levels take up to three times as long and save only a few percent.
-        Deflater deflater = kept != null ? kept : new Deflater(Deflater.BEST_SPEED, true);
+        Deflater deflater = pooled != null ? pooled : new Deflater(Deflater.BEST_SPEED, true);
         try {
             for (ByteBuffer part : data) {
                 sum.update(part.duplicate());
                 deflater.setInput(part.duplicate());
-                while (!deflater.needsInput() && packed.remaining() > TRAILER_BYTES) deflate(deflater, packed);
+                while (!deflater.needsInput() && compressed.remaining() > TRAILER_BYTES) deflate(deflater, compressed);
             }
             deflater.finish();
-            while (!deflater.finished() && packed.remaining() > TRAILER_BYTES) deflate(deflater, packed);
+            while (!deflater.finished() && compressed.remaining() > TRAILER_BYTES) deflate(deflater, compressed);
             if (!deflater.finished()) return Optional.empty();
         } finally {
             deflater.reset();
             if (!DEFLATERS.offer(deflater)) deflater.end();
         }
-        packed.putInt((int) sum.getValue()).putInt(bytes).flip();
-        return Gzip.isWorthKeeping(packed.remaining(), bytes) ? Optional.of(packed) : Optional.empty();
+        compressed.putInt((int) sum.getValue()).putInt(bytes).flip();
+        return Gzip.isWorthKeeping(compressed.remaining(), bytes) ? Optional.of(compressed) : Optional.empty();
     }
 
-    private static void deflate(Deflater deflater, ByteBuffer packed) {
-        int end = packed.limit();
-        packed.limit(end - TRAILER_BYTES);
-        deflater.deflate(packed);
-        packed.limit(end);
+    private static void deflate(Deflater deflater, ByteBuffer compressed) {
+        int end = compressed.limit();
+        compressed.limit(end - TRAILER_BYTES);
+        deflater.deflate(compressed);
+        compressed.limit(end);
     }
 
     /**
@@ -86,36 +86,36 @@ public final class SmallGzip {
      * @return empty if the data is too large, corrupt, or an unusual gzip variant; fall back to {@link Gzip#inflating}
      *     to find out which
      */
-    public static Optional<ByteBuf> inflate(ByteBuf packed, ByteBufAllocator buffers) {
-        int start = packed.readerIndex();
-        int bytes = packed.readableBytes();
-        boolean isUsual = bytes >= HEADER_BYTES + TRAILER_BYTES && bytes <= MAX_BYTES && packed.getUnsignedShort(start) == MAGIC
-                && packed.getByte(start + 2) == DEFLATED && packed.getByte(start + 3) == 0;
-        if (!isUsual) return Optional.empty();
-        int plainBytes = packed.getIntLE(start + bytes - Integer.BYTES);
+    public static Optional<ByteBuf> inflate(ByteBuf compressed, ByteBufAllocator buffers) {
+        int start = compressed.readerIndex();
+        int bytes = compressed.readableBytes();
+        boolean isSupported = bytes >= HEADER_BYTES + TRAILER_BYTES && bytes <= MAX_BYTES && compressed.getUnsignedShort(start) == MAGIC
+                && compressed.getByte(start + 2) == DEFLATED && compressed.getByte(start + 3) == 0;
+        if (!isSupported) return Optional.empty();
+        int plainBytes = compressed.getIntLE(start + bytes - Integer.BYTES);
         if (plainBytes < 0 || plainBytes > MAX_PLAIN_BYTES) return Optional.empty();
         // One spare byte lets a single call detect the end of the stream.
         ByteBuf plain = buffers.directBuffer(plainBytes + 1);
-        boolean isWhole = false;
+        boolean isComplete = false;
         try {
             ByteBuffer target = plain.nioBuffer(0, plainBytes + 1);
-            isWhole = inflate(packed.nioBuffer(start + HEADER_BYTES, bytes - HEADER_BYTES), target)
-                    && target.position() == plainBytes && sum(target.flip()) == packed.getIntLE(start + bytes - TRAILER_BYTES);
-            return isWhole ? Optional.of(plain.writerIndex(plainBytes)) : Optional.empty();
+            isComplete = inflate(compressed.nioBuffer(start + HEADER_BYTES, bytes - HEADER_BYTES), target)
+                    && target.position() == plainBytes && sum(target.flip()) == compressed.getIntLE(start + bytes - TRAILER_BYTES);
+            return isComplete ? Optional.of(plain.writerIndex(plainBytes)) : Optional.empty();
         } finally {
-            if (!isWhole) plain.release();
+            if (!isComplete) plain.release();
         }
     }
 
     /** Inflates into the target and returns whether exactly the trailer remains. */
-    private static boolean inflate(ByteBuffer packed, ByteBuffer target) {
-        Inflater kept = INFLATERS.poll();
-        Inflater inflater = kept != null ? kept : new Inflater(true);
+    private static boolean inflate(ByteBuffer compressed, ByteBuffer target) {
+        Inflater pooled = INFLATERS.poll();
+        Inflater inflater = pooled != null ? pooled : new Inflater(true);
         try {
-            inflater.setInput(packed);
+            inflater.setInput(compressed);
             inflater.inflate(target);
             return inflater.finished() && inflater.getRemaining() == TRAILER_BYTES;
-        } catch (DataFormatException damaged) {
+        } catch (DataFormatException corrupt) {
             return false;
         } finally {
             inflater.reset();

@@ -30,15 +30,15 @@ public final class UploadBuffers implements AutoCloseable {
     private final Duration maxWait;
     private final Ticker ticker;
     private final List<ByteBuf> pieces = new ArrayList<>();
-    private final List<Long> shares = new ArrayList<>();
-    private long sharedBytes;
+    private final List<Long> reservations = new ArrayList<>();
+    private long reservedBytes;
     /** Bytes reserved but not yet backed by a buffer. */
-    private long roomBytes;
+    private long unallocatedBytes;
     private long bytes;
     /** Total bytes read, including other form parts. */
     private long receivedBytes;
     /** Time of the first reservation, on the monotonic clock. */
-    private long sharedSinceNanos;
+    private long reservedSinceNanos;
 
     /**
      * Creates buffers for one upload.
@@ -63,14 +63,14 @@ public final class UploadBuffers implements AutoCloseable {
      * @throws BusyException if the memory did not become available in time
      */
     public void reserve(long bytesAhead) throws InterruptedException, BusyException {
-        long share = (bytesAhead + UNIT_BYTES - 1) / UNIT_BYTES * UNIT_BYTES;
-        if (!memory.acquire(client, share, maxWait)) {
+        long reservation = (bytesAhead + UNIT_BYTES - 1) / UNIT_BYTES * UNIT_BYTES;
+        if (!memory.acquire(client, reservation, maxWait)) {
             throw new BusyException("upload memory is exhausted; try again shortly");
         }
-        if (shares.isEmpty()) sharedSinceNanos = ticker.nanos();
-        shares.add(share);
-        roomBytes += share;
-        sharedBytes += bytesAhead;
+        if (reservations.isEmpty()) reservedSinceNanos = ticker.nanos();
+        reservations.add(reservation);
+        unallocatedBytes += reservation;
+        reservedBytes += bytesAhead;
     }
 
     /**
@@ -82,9 +82,9 @@ public final class UploadBuffers implements AutoCloseable {
      */
     void readAll(BodyReader body) throws IOException, InterruptedException, BusyException {
         while (true) {
-            if (bytes >= sharedBytes) reserve(STEP_BYTES);
-            int size = Math.clamp(roomBytes, UNIT_BYTES, PIECE_BYTES);
-            roomBytes -= size;
+            if (bytes >= reservedBytes) reserve(STEP_BYTES);
+            int size = Math.clamp(unallocatedBytes, UNIT_BYTES, PIECE_BYTES);
+            unallocatedBytes -= size;
             ByteBuf piece = buffers.directBuffer(size, size);
             pieces.add(piece);
             ByteBuffer space = piece.nioBuffer(0, size);
@@ -96,7 +96,7 @@ public final class UploadBuffers implements AutoCloseable {
                 }
                 bytes += got;
                 receivedBytes += got;
-                if (memory.mustRelease(sharedBytes, receivedBytes, sharedSinceNanos)) throw tooSlow();
+                if (memory.mustRelease(reservedBytes, receivedBytes, reservedSinceNanos)) throw tooSlow();
                 if (bytes > limitBytes) throw overLimit(limitBytes);
             }
             piece.writerIndex(size);
@@ -104,7 +104,7 @@ public final class UploadBuffers implements AutoCloseable {
     }
 
     private BusyException tooSlow() {
-        return new BusyException("upload too slow while other uploads are waiting for memory: received " + receivedBytes + " of " + sharedBytes + " bytes in " + ticker.since(sharedSinceNanos).toSeconds() + " s; nothing was stored; retry, in smaller pieces if the connection is slow");
+        return new BusyException("upload too slow while other uploads are waiting for memory: received " + receivedBytes + " of " + reservedBytes + " bytes in " + ticker.since(reservedSinceNanos).toSeconds() + " s; nothing was stored; retry, in smaller pieces if the connection is slow");
     }
 
     /** Returns the error for a file that exceeds the size limit. */
@@ -115,7 +115,7 @@ public final class UploadBuffers implements AutoCloseable {
 
     /** Discards the data; the memory stays reserved. */
     void clear() {
-        for (ByteBuf piece : pieces) roomBytes += piece.capacity();
+        for (ByteBuf piece : pieces) unallocatedBytes += piece.capacity();
         pieces.forEach(ByteBuf::release);
         pieces.clear();
         bytes = 0;
@@ -129,8 +129,8 @@ public final class UploadBuffers implements AutoCloseable {
     @Override
     public void close() {
         clear();
-        shares.forEach(share -> memory.release(client, share));
-        shares.clear();
+        reservations.forEach(reservation -> memory.release(client, reservation));
+        reservations.clear();
     }
 
     /** Thrown when no memory is available for an upload; the client must retry. */

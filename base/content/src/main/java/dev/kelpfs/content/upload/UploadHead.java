@@ -24,7 +24,7 @@ public record UploadHead(String name, String mime, String encoding, String expec
 
     private static final String OCTET_STREAM = "application/octet-stream";
     /** The default type sent by curl and wget; it carries no information about the file. */
-    private static final String DEFAULT_OF_CLIENTS = "application/x-www-form-urlencoded";
+    private static final String CLIENT_DEFAULT_TYPE = "application/x-www-form-urlencoded";
 
     /**
      * Returns the metadata of a raw upload. The name comes from {@code Content-Disposition}, falling back to the last
@@ -35,7 +35,7 @@ public record UploadHead(String name, String mime, String encoding, String expec
         String given = disposition.contains("name=") ? nameIn(disposition) : "";
         String name = given.isEmpty() ? baseName(request.path()) : given;
         String type = HeaderText.fromWire(request.header(HttpHeaderNames.CONTENT_TYPE).orElse(""));
-        if (type.equalsIgnoreCase(DEFAULT_OF_CLIENTS)) type = "";
+        if (type.equalsIgnoreCase(CLIENT_DEFAULT_TYPE)) type = "";
         if (type.isEmpty() && rule == MediaTypeRule.GUESSED) type = TypesByExtension.ofName(name).orElse("");
         String encoding = encoding(request.header(HttpHeaderNames.CONTENT_ENCODING).orElse(""));
         return new UploadHead(name, type, encoding, request.header(HttpHeaderNames.CONTENT_MD5).orElse(""));

@@ -38,8 +38,8 @@ public final class UploadMemory {
     @GuardedBy("lock")
     private long freeBytes;
 
-    private volatile long refusedAtNanos;
-    private volatile boolean refusedOnce;
+    private volatile long rejectedAtNanos;
+    private volatile boolean hasRejected;
     private volatile boolean hasWaiters;
 
     private static final class Waiter {
@@ -76,8 +76,8 @@ public final class UploadMemory {
                 long left = maxWait.toNanos();
                 while (!waiter.granted && left > 0) left = waiter.turn.awaitNanos(left);
                 if (!waiter.granted) {
-                    refusedAtNanos = ticker.nanos();
-                    refusedOnce = true;
+                    rejectedAtNanos = ticker.nanos();
+                    hasRejected = true;
                 }
                 return waiter.granted;
             } catch (InterruptedException interrupted) {
@@ -113,17 +113,17 @@ public final class UploadMemory {
      * @param receivedBytes bytes received so far
      * @param sinceNanos time of the reservation, on the monotonic clock
      */
-    boolean mustRelease(long sharedBytes, long receivedBytes, long sinceNanos) {
-        if (!hasWaiters && !refusedOnce) return false;
+    boolean mustRelease(long reservedBytes, long receivedBytes, long sinceNanos) {
+        if (!hasWaiters && !hasRejected) return false;
         long now = ticker.nanos();
-        boolean contended = hasWaiters || now - refusedAtNanos < RETRY_NANOS;
-        return contended && isTooSlow(sharedBytes, receivedBytes, now - sinceNanos);
+        boolean contended = hasWaiters || now - rejectedAtNanos < RETRY_NANOS;
+        return contended && isTooSlow(reservedBytes, receivedBytes, now - sinceNanos);
     }
 
     /** Returns whether the upload is behind the steady rate needed to fill its reservation in time. */
-    static boolean isTooSlow(long sharedBytes, long receivedBytes, long heldNanos) {
+    static boolean isTooSlow(long reservedBytes, long receivedBytes, long heldNanos) {
         if (heldNanos <= GRACE_NANOS) return false;
-        return receivedBytes < (double) sharedBytes * (heldNanos - GRACE_NANOS) / FILL_NANOS;
+        return receivedBytes < (double) reservedBytes * (heldNanos - GRACE_NANOS) / FILL_NANOS;
     }
 
     /** Returns the number of waiting uploads. */

@@ -36,7 +36,7 @@ class SmallGzipTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 1024, 5000, SmallGzip.MAX_BYTES})
-    void othersReadWhatItWrites(int bytes) throws IOException {
+    void outputIsValidGzip(int bytes) throws IOException {
         byte[] content = text(bytes);
         ByteBuffer begin = ByteBuffer.wrap(content, 0, 40);
         ByteBuffer rest = ByteBuffer.wrap(content, 40, bytes - 40).slice();
@@ -52,7 +52,7 @@ class SmallGzipTest {
     }
 
     @Test
-    void leavesWhatDoesNotShrink() {
+    void skipsIncompressibleData() {
         byte[] noise = new byte[4096];
         new Random(1).nextBytes(noise);
         assertThat(SmallGzip.compress(List.of(ByteBuffer.wrap(noise)))).isEmpty();
@@ -60,7 +60,7 @@ class SmallGzipTest {
     }
 
     @Test
-    void leavesWhatIsDamagedOrUnusual() throws IOException {
+    void skipsCorruptOrUnusualInput() throws IOException {
         byte[] packed = gzip(text(3000));
         assertThat(inflated(packed)).hasValue(text(3000));
         byte[] flipped = packed.clone();

@@ -10,7 +10,7 @@ class UploadHeadTest {
     @CsvSource(emptyValue = "", value = {
         "a.txt, a.txt", "/home/me/a.txt, a.txt", "C:\\\\docs\\\\a.txt, a.txt", "a/b\\\\c, c", "dir/, dir", "'', ''", "/, ''"
     })
-    void keepsTheLastComponentOfAName(String given, String kept) {
+    void extractsBaseName(String given, String kept) {
         assertThat(UploadHead.baseName(given)).isEqualTo(kept);
     }
 
@@ -24,7 +24,7 @@ class UploadHeadTest {
         "'', application/octet-stream, ''",
         "'', '', ''"
     })
-    void aPartKeepsItsTypeOrTheGuess(String given, String guess, String kept) {
+    void usesDeclaredOrGuessedPartType(String given, String guess, String kept) {
         assertThat(UploadHead.partMime(given, guess)).isEqualTo(kept);
     }
 }

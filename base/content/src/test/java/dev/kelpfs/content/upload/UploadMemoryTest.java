@@ -26,15 +26,15 @@ class UploadMemoryTest {
     private final UploadMemory memory = new UploadMemory(1000, nanos::get);
 
     @Test
-    void aClientWithHalfOfItWaitsForThoseWithLess() throws Exception {
+    void clientHoldingHalfYieldsToSmallerClients() throws Exception {
         memory.acquire(greedy, 600, LONG);
         memory.acquire(greedy, 400, LONG);
         List<String> order = new CopyOnWriteArrayList<>();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<?> first = clients.submit(() -> asks(greedy, "greedy", order));
-            Await.until("one client is waiting", Await.LONGEST, () -> memory.waiting() == 1);
-            Future<?> second = clients.submit(() -> asks(modest, "modest", order));
-            Await.until("two clients are waiting", Await.LONGEST, () -> memory.waiting() == 2);
+            Future<?> first = clients.submit(() -> acquireAndRecord(greedy, "greedy", order));
+            Await.until("one client is waiting", Await.MAX_TIMEOUT, () -> memory.waiting() == 1);
+            Future<?> second = clients.submit(() -> acquireAndRecord(modest, "modest", order));
+            Await.until("two clients are waiting", Await.MAX_TIMEOUT, () -> memory.waiting() == 2);
             memory.release(greedy, 400);
             second.get(60, TimeUnit.SECONDS);
             assertThat(order).containsExactly("modest");
@@ -45,7 +45,7 @@ class UploadMemoryTest {
     }
 
     @Test
-    void aClientThatIsAloneMayHaveAll() throws Exception {
+    void soleClientMayUseAllMemory() throws Exception {
         assertThat(memory.acquire(greedy, 600, Duration.ZERO)).isTrue();
         assertThat(memory.acquire(greedy, 400, Duration.ZERO)).isTrue();
         assertThat(memory.acquire(modest, 1, Duration.ZERO)).isFalse();
@@ -54,7 +54,7 @@ class UploadMemoryTest {
     }
 
     @Test
-    void moreThanTheWholeIsTheWhole() throws Exception {
+    void clampsOversizedRequestToCapacity() throws Exception {
         assertThat(memory.acquire(greedy, 5000, Duration.ZERO)).isTrue();
         assertThat(memory.acquire(modest, 1, Duration.ZERO)).isFalse();
         memory.release(greedy, 5000);
@@ -62,7 +62,7 @@ class UploadMemoryTest {
     }
 
     @Test
-    void aSlowClientYieldsOnlyToOthersThatWait() throws Exception {
+    void slowClientYieldsOnlyUnderContention() throws Exception {
         memory.acquire(greedy, 1000, LONG);
         nanos.set(TimeUnit.SECONDS.toNanos(100));
         assertThat(memory.mustRelease(1000, 1, 0)).isFalse();
@@ -74,11 +74,11 @@ class UploadMemoryTest {
 
     @ParameterizedTest
     @CsvSource({"1200, 0, 10, false", "1200, 0, 11, true", "1200, 10, 11, false", "1200, 599, 70, true", "1200, 600, 70, false"})
-    void aShareIsToBeFilledAtAnEvenPaceAfterAGrace(long shared, long received, long seconds, boolean tooSlow) {
+    void enforcesMinimumRateAfterGracePeriod(long shared, long received, long seconds, boolean tooSlow) {
         assertThat(UploadMemory.isTooSlow(shared, received, TimeUnit.SECONDS.toNanos(seconds))).isEqualTo(tooSlow);
     }
 
-    private Void asks(InetAddress client, String name, List<String> order) throws InterruptedException {
+    private Void acquireAndRecord(InetAddress client, String name, List<String> order) throws InterruptedException {
         if (memory.acquire(client, 400, LONG)) order.add(name);
         return null;
     }

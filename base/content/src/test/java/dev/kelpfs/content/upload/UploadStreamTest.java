@@ -17,7 +17,7 @@ class UploadStreamTest {
             + "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"C:\\\\a.css\"\r\n\r\nbody {}\r\n--x--\r\n";
 
     @Test
-    void findsTheFileWhileTheBodyComes() throws Exception {
+    void findsFileInStreamedBody() throws Exception {
         try (ContentServer server = new ContentServer(Routes.builder().any("/up.txt", EventLoopHandler.blocking(UploadStreamTest::echo)))) {
             assertThat(server.send("POST", "/up.txt", FORM, "Content-Type", "multipart/form-data; boundary=x").body())
                     .isEqualTo("a.css text/css; charset=utf-8 body {}");

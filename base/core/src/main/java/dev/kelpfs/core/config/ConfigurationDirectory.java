@@ -22,12 +22,12 @@ public record ConfigurationDirectory(List<Path> directories) {
      * @param home the user's home directory, if any
      */
     public static ConfigurationDirectory of(String configDirectory, Optional<Path> home) {
-        List<Path> places = new ArrayList<>();
-        if (!configDirectory.isEmpty()) places.add(LocalPath.of(configDirectory));
-        places.add(Path.of("."));
-        home.ifPresent(path -> places.add(path.resolve(".seaweedfs")));
-        places.add(Path.of("/usr/local/etc/seaweedfs"));
-        places.add(Path.of("/etc/seaweedfs"));
-        return new ConfigurationDirectory(places);
+        List<Path> searchPath = new ArrayList<>();
+        if (!configDirectory.isEmpty()) searchPath.add(LocalPath.of(configDirectory));
+        searchPath.add(Path.of("."));
+        home.ifPresent(path -> searchPath.add(path.resolve(".seaweedfs")));
+        searchPath.add(Path.of("/usr/local/etc/seaweedfs"));
+        searchPath.add(Path.of("/etc/seaweedfs"));
+        return new ConfigurationDirectory(searchPath);
     }
 }

@@ -23,7 +23,7 @@ import org.tomlj.TomlParseResult;
 public final class ConfigurationLoader {
     private static final int MAX_ERRORS_SHOWN = 3;
 
-    private final ConfigurationDirectory place;
+    private final ConfigurationDirectory searchPath;
     private final TextFileReader files;
     private final Map<String, String> environment;
     private final KnownKeys keys;
@@ -33,9 +33,9 @@ public final class ConfigurationLoader {
      *
      * @param keys all keys allowed in files; any other key produces a warning
      */
-    public ConfigurationLoader(ConfigurationDirectory place, TextFileReader files, Map<String, String> environment, KnownKeys keys) {
+    public ConfigurationLoader(ConfigurationDirectory searchPath, TextFileReader files, Map<String, String> environment, KnownKeys keys) {
         this.keys = keys;
-        this.place = place;
+        this.searchPath = searchPath;
         this.files = files;
         this.environment = environment;
     }
@@ -69,7 +69,7 @@ public final class ConfigurationLoader {
      * @param before the current configuration; at startup, one without files
      * @throws ConfigurationException if a file cannot be read or parsed, or has disappeared since {@code before}
      */
-    public Configuration loadIntact(List<String> names, Configuration before) throws ConfigurationException {
+    public Configuration loadStrict(List<String> names, Configuration before) throws ConfigurationException {
         Map<String, Setting> byKey = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
         Map<String, Path> files = new TreeMap<>();
@@ -79,7 +79,7 @@ public final class ConfigurationLoader {
                 merge(found.get(), byKey, warnings);
                 files.put(name, found.get().file());
             } else if (before.file(name).isPresent()) {
-                throw new ConfigurationException(name + ".toml no longer exists in " + place.directories() + "; restart the process to run without it");
+                throw new ConfigurationException(name + ".toml no longer exists in " + searchPath.directories() + "; restart the process to run without it");
             }
         }
         return new Configuration(byKey, environment, warnings, files);
@@ -88,7 +88,7 @@ public final class ConfigurationLoader {
     private record Found(Path file, TomlParseResult content) {}
 
     private Optional<Found> find(String name) throws ConfigurationException {
-        for (Path directory : place.directories()) {
+        for (Path directory : searchPath.directories()) {
             Path file = directory.resolve(name + ".toml");
             Optional<String> text;
             try {

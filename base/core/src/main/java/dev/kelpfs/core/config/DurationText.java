@@ -13,7 +13,7 @@ import java.util.Map;
  */
 // Avoids BigDecimal, because loading that class would add several milliseconds to every startup.
 public final class DurationText {
-    private static final Map<String, Long> NANOS_OF_UNIT = Map.of(
+    private static final Map<String, Long> NANOS_PER_UNIT = Map.of(
             "ns", 1L,
             "us", 1_000L,
             "\u00b5s", 1_000L,
@@ -23,9 +23,9 @@ public final class DurationText {
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L);
 
-    private static final long NANOS_OF_MICRO = 1_000;
-    private static final long NANOS_OF_MILLI = 1_000_000;
-    private static final long NANOS_OF_SECOND = 1_000_000_000;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private DurationText() {}
 
@@ -45,7 +45,7 @@ public final class DurationText {
         while (at < rest.length()) {
             int unitAt = endOf(rest, at, true);
             int next = endOf(rest, unitAt, false);
-            Long unit = NANOS_OF_UNIT.get(rest.substring(unitAt, next));
+            Long unit = NANOS_PER_UNIT.get(rest.substring(unitAt, next));
             if (unit == null) throw bad(text);
             nanos = nanos.add(nanos(rest.substring(at, unitAt), unit, text));
             at = next;
@@ -67,11 +67,11 @@ public final class DurationText {
         if (nanos == 0) return "0s";
         String sign = nanos < 0 ? "-" : "";
         nanos = Math.abs(nanos);
-        if (nanos < NANOS_OF_MICRO) return sign + nanos + "ns";
-        if (nanos < NANOS_OF_MILLI) return sign + decimal(nanos, NANOS_OF_MICRO) + "\u00b5s";
-        if (nanos < NANOS_OF_SECOND) return sign + decimal(nanos, NANOS_OF_MILLI) + "ms";
-        long minutes = nanos / (60 * NANOS_OF_SECOND);
-        String seconds = decimal(nanos % (60 * NANOS_OF_SECOND), NANOS_OF_SECOND) + "s";
+        if (nanos < NANOS_PER_MICRO) return sign + nanos + "ns";
+        if (nanos < NANOS_PER_MILLI) return sign + decimal(nanos, NANOS_PER_MICRO) + "\u00b5s";
+        if (nanos < NANOS_PER_SECOND) return sign + decimal(nanos, NANOS_PER_MILLI) + "ms";
+        long minutes = nanos / (60 * NANOS_PER_SECOND);
+        String seconds = decimal(nanos % (60 * NANOS_PER_SECOND), NANOS_PER_SECOND) + "s";
         if (minutes == 0) return sign + seconds;
         if (minutes < 60) return sign + minutes + "m" + seconds;
         return sign + minutes / 60 + "h" + minutes % 60 + "m" + seconds;

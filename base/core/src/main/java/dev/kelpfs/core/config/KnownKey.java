@@ -57,7 +57,7 @@ public record KnownKey(String pattern, Status status, Set<String> components) {
     }
 
     /** Declares keys in a section for unsupported security features; a server fails to start if they are set. */
-    public static List<KnownKey> refused(Set<String> components, String section, String... keys) {
+    public static List<KnownKey> rejected(Set<String> components, String section, String... keys) {
         return keys(Status.REFUSED, components, section, keys);
     }
 

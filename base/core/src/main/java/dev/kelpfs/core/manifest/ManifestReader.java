@@ -47,8 +47,8 @@ public final class ManifestReader {
             return manifest(parser, memory);
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
-        } catch (JacksonException noJson) {
-            throw new MalformedManifestException("the manifest is not valid JSON: " + noJson.getOriginalMessage());
+        } catch (JacksonException invalidJson) {
+            throw new MalformedManifestException("the manifest is not valid JSON: " + invalidJson.getOriginalMessage());
         }
     }
 

@@ -23,43 +23,43 @@ final class NoTls extends SSLContextSpi {
         return new SSLContext(new NoTls(), null, "none") {};
     }
 
-    private static IllegalStateException refusal() {
+    private static IllegalStateException tlsDisabled() {
         return new IllegalStateException("this client supports plain HTTP only; enable TLS in security.toml");
     }
 
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trusted, SecureRandom random) throws KeyManagementException {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override
     protected SSLSocketFactory engineGetSocketFactory() {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override
     protected SSLServerSocketFactory engineGetServerSocketFactory() {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override
     protected SSLEngine engineCreateSSLEngine() {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override
     protected SSLEngine engineCreateSSLEngine(String host, int port) {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override
     protected SSLSessionContext engineGetServerSessionContext() {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override
     protected SSLSessionContext engineGetClientSessionContext() {
-        throw refusal();
+        throw tlsDisabled();
     }
 
     @Override

@@ -64,8 +64,8 @@ final class Pem {
                 throw new GeneralSecurityException("the key is encrypted; store it without a password, readable only by the server");
             }
             byte[] encoded = bytes(blocks.group(2));
-            byte[] general = label.equals(KEY) ? encoded : general(encoded, publicKey);
-            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(general));
+            byte[] pkcs8 = label.equals(KEY) ? encoded : pkcs8(encoded, publicKey);
+            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         }
         throw new GeneralSecurityException("no PEM private key found");
     }
@@ -73,8 +73,8 @@ final class Pem {
     private static byte[] bytes(String base64) throws GeneralSecurityException {
         try {
             return Base64.getMimeDecoder().decode(base64.strip());
-        } catch (IllegalArgumentException damaged) {
-            throw new GeneralSecurityException("corrupt PEM data: " + damaged.getMessage(), damaged);
+        } catch (IllegalArgumentException corrupt) {
+            throw new GeneralSecurityException("corrupt PEM data: " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -82,7 +82,7 @@ final class Pem {
      * Converts a key to PKCS #8: a version, the algorithm (copied from the start of the encoded public key), and the
      * key.
      */
-    private static byte[] general(byte[] key, PublicKey publicKey) {
+    private static byte[] pkcs8(byte[] key, PublicKey publicKey) {
         byte[] encoded = publicKey.getEncoded();
         int start = contentAt(encoded, 0);
         int algorithmAt = contentAt(encoded, start);

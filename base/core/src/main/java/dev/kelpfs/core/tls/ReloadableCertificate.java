@@ -19,25 +19,25 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
      *
      * @param number generation counter, used in the alias returned to handshakes
      */
-    private record Shown(long number, CertificateAndKey identity, @Nullable CertificateAndKey before) {}
+    private record State(long number, CertificateAndKey identity, @Nullable CertificateAndKey previous) {}
 
-    private volatile Shown shown;
+    private volatile State state;
 
     ReloadableCertificate(CertificateAndKey identity) {
-        shown = new Shown(0, identity, null);
+        state = new State(0, identity, null);
     }
 
     /** Replaces the certificate for subsequent handshakes. */
     synchronized void replaceBy(CertificateAndKey identity) {
-        shown = new Shown(shown.number + 1, identity, shown.identity);
+        state = new State(state.number + 1, identity, state.identity);
     }
 
     CertificateAndKey identity() {
-        return shown.identity;
+        return state.identity;
     }
 
     private @Nullable String name(@Nullable String keyType) {
-        Shown now = shown;
+        State now = state;
         return now.identity.keyType().equals(keyType) ? Long.toString(now.number) : null;
     }
 
@@ -50,21 +50,21 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
         return null;
     }
 
-    private @Nullable CertificateAndKey named(@Nullable String name) {
-        Shown now = shown;
+    private @Nullable CertificateAndKey identityForAlias(@Nullable String name) {
+        State now = state;
         if (Long.toString(now.number).equals(name)) return now.identity;
-        return Long.toString(now.number - 1).equals(name) ? now.before : null;
+        return Long.toString(now.number - 1).equals(name) ? now.previous : null;
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(@Nullable String name) {
-        CertificateAndKey identity = named(name);
+        CertificateAndKey identity = identityForAlias(name);
         return identity == null ? null : identity.chain().toArray(new X509Certificate[0]);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(@Nullable String name) {
-        CertificateAndKey identity = named(name);
+        CertificateAndKey identity = identityForAlias(name);
         return identity == null ? null : identity.key();
     }
 
@@ -105,7 +105,7 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
 
     @Override
     public String toString() {
-        List<X509Certificate> chain = shown.identity.chain();
+        List<X509Certificate> chain = state.identity.chain();
         return chain.get(0).getSubjectX500Principal().getName();
     }
 }

@@ -111,7 +111,7 @@ public final class Tls {
         if (trust.isPresent() && trust.get() instanceof ReloadableAuthorities reloadable) {
             reloadable.replaceBy(authorities(origin, files));
         }
-        identity.ifPresent(shown -> fresh.ifPresent(shown::replaceBy));
+        identity.ifPresent(current -> fresh.ifPresent(current::replaceBy));
     }
 
     private static Optional<CertificateAndKey> identity(Origin origin, TextFileReader files) throws ConfigurationException {
@@ -120,15 +120,15 @@ public final class Tls {
         ConfiguredFile key = origin.key.get();
         List<X509Certificate> chain = certificates(certificate, files);
         String text = key.text(files);
-        boolean fits;
+        boolean matches;
         CertificateAndKey identity;
         try {
             identity = new CertificateAndKey(chain, Pem.privateKey(text, chain.get(0).getPublicKey()));
-            fits = identity.matches();
+            matches = identity.matches();
         } catch (GeneralSecurityException unusable) {
             throw key.invalid("contains no usable key for " + certificate + ": " + unusable.getMessage(), unusable);
         }
-        if (!fits) throw key.invalid("does not match " + certificate + "; the key and certificate must be generated as a pair", null);
+        if (!matches) throw key.invalid("does not match " + certificate + "; the key and certificate must be generated as a pair", null);
         return Optional.of(identity);
     }
 

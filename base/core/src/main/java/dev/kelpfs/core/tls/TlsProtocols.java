@@ -24,7 +24,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
     private static final int OLDEST = VERSIONS.indexOf("TLS 1.2");
     private static final int NEWEST = VERSIONS.size() - 1;
     /** Prefixes that identify the TLS 1.3 cipher suites, which are disjoint from those of older versions. */
-    private static final List<String> OF_THE_NEWEST = List.of("TLS_AES_", "TLS_CHACHA20_");
+    private static final List<String> TLS13_PREFIXES = List.of("TLS_AES_", "TLS_CHACHA20_");
 
     TlsProtocols {
         protocols = List.copyOf(protocols);
@@ -32,17 +32,17 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
     }
 
     static TlsProtocols of(Configuration configuration) throws ConfigurationException {
-        int least = version(configuration, "tls.min_version", OLDEST);
-        int most = version(configuration, "tls.max_version", NEWEST);
-        if (most < OLDEST) {
-            throw new ConfigurationException("tls.max_version is " + VERSIONS.get(most) + " (set by " + configuration.origin("tls.max_version") + "), but this server requires at least " + VERSIONS.get(OLDEST));
+        int min = version(configuration, "tls.min_version", OLDEST);
+        int max = version(configuration, "tls.max_version", NEWEST);
+        if (max < OLDEST) {
+            throw new ConfigurationException("tls.max_version is " + VERSIONS.get(max) + " (set by " + configuration.origin("tls.max_version") + "), but this server requires at least " + VERSIONS.get(OLDEST));
         }
-        if (least > most) {
-            throw new ConfigurationException("tls.min_version " + VERSIONS.get(least) + " is higher than tls.max_version " + VERSIONS.get(most) + ", which leaves no usable version");
+        if (min > max) {
+            throw new ConfigurationException("tls.min_version " + VERSIONS.get(min) + " is higher than tls.max_version " + VERSIONS.get(max) + ", which leaves no usable version");
         }
         List<String> protocols = new ArrayList<>();
-        for (int i = Math.max(least, OLDEST); i <= most; i++) protocols.add(VERSIONS.get(i).replace("TLS ", "TLSv"));
-        return new TlsProtocols(protocols, cipherSuites(configuration, most == NEWEST));
+        for (int i = Math.max(min, OLDEST); i <= max; i++) protocols.add(VERSIONS.get(i).replace("TLS ", "TLSv"));
+        return new TlsProtocols(protocols, cipherSuites(configuration, max == NEWEST));
     }
 
     private static int version(Configuration configuration, String key, int defaultValue) throws ConfigurationException {
@@ -70,7 +70,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
     }
 
     private static boolean isTls13Suite(String suite) {
-        return OF_THE_NEWEST.stream().anyMatch(suite::startsWith);
+        return TLS13_PREFIXES.stream().anyMatch(suite::startsWith);
     }
 
     private static String[] supported() {

@@ -106,7 +106,7 @@ public final class TlsSettings {
                 file("https.client.cert"), file("https.client.key"), file("https.client.ca"));
         requireBoth(origin, "https.client.cert", "https.client.key");
         boolean trustsAll = configuration.flag("https.client.insecure_skip_verify", false);
-        return PeerHttpSettings.over(remembered(trustsAll
+        return PeerHttpSettings.over(track(trustsAll
                 ? Tls.clientThatTrustsAll(origin, files, versions)
                 : Tls.client(origin, files, versions, ReloadableAuthorities.Hosts.CHECKED)));
     }
@@ -129,7 +129,7 @@ public final class TlsSettings {
             return Optional.empty();
         }
         requireAuthority(origin);
-        return Optional.of(remembered(Tls.client(origin, files, versions, ReloadableAuthorities.Hosts.NOT_CHECKED)));
+        return Optional.of(track(Tls.client(origin, files, versions, ReloadableAuthorities.Hosts.NOT_CHECKED)));
     }
 
     /**
@@ -158,7 +158,7 @@ public final class TlsSettings {
         String section = "https." + component;
         Tls.Origin origin = new Tls.Origin(file(section + ".cert"), file(section + ".key"), file(section + ".ca"));
         requireBoth(origin, section + ".cert", section + ".key");
-        if (origin.certificate().isPresent()) return Optional.of(remembered(Tls.server(origin, files, versions, AllowedCommonNames.ALL)));
+        if (origin.certificate().isPresent()) return Optional.of(track(Tls.server(origin, files, versions, AllowedCommonNames.ALL)));
         if (origin.authorities().isEmpty()) return Optional.empty();
         throw new ConfigurationException(section + ".ca is set by " + configuration.origin(section + ".ca") + ", but " + section + ".cert and .key are not, so client certificates cannot be requested;" + " set them, or remove the ca setting");
     }
@@ -171,7 +171,7 @@ public final class TlsSettings {
         if (origin.certificate().isPresent()) {
             requireAuthority(origin);
             AllowedCommonNames clients = AllowedCommonNames.of(names, configuration.text("grpc.allowed_wildcard_domain", ""));
-            return Optional.of(remembered(Tls.server(origin, files, versions, clients)));
+            return Optional.of(track(Tls.server(origin, files, versions, clients)));
         }
         if (names.isBlank()) {
             requireNoAuthority(section);
@@ -209,7 +209,7 @@ public final class TlsSettings {
         throw new ConfigurationException("grpc.ca is set by " + configuration.origin("grpc.ca") + ", but " + section + ".cert and " + section + ".key are not, so this process would use plaintext gRPC; set them, or remove grpc.ca");
     }
 
-    private synchronized Tls remembered(Tls tls) {
+    private synchronized Tls track(Tls tls) {
         created.add(tls);
         return tls;
     }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterKey {
     private static final String AUDIENCE = "grpc";
     /** Token lifetime, far larger than any expected clock skew. */
-    private static final Duration LIFE = Duration.ofMinutes(10);
-    private static final Duration RENEWAL = Duration.ofMinutes(5);
-    private static final Duration SIGNS_WITH_OLD = Duration.ofMinutes(5);
-    private static final Duration TAKES_OLD = Duration.ofMinutes(10);
+    private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration OLD_KEY_SIGN_PERIOD = Duration.ofMinutes(5);
+    private static final Duration OLD_KEY_ACCEPT_PERIOD = Duration.ofMinutes(10);
     /** How long a successful token verification is cached. */
-    private static final Duration KNOWN = Duration.ofMinutes(1);
-    private static final int MAX_KNOWN = 1000;
+    private static final Duration CACHE_TTL = Duration.ofMinutes(1);
+    private static final int MAX_CACHED = 1000;
 
     /**
      * The current and previous keys.
@@ -32,7 +32,7 @@ public final class ClusterKey {
      * @param text the key, or empty if none
      * @param previous the key it replaced; unset if there was no recent rotation
      */
-    private record Keys(String text, TokenKey now, TokenKey before, Instant changed) {}
+    private record Keys(String text, TokenKey now, TokenKey previous, Instant changed) {}
 
     private record Signed(Keys keys, String token, Instant renewal) {}
 
@@ -41,7 +41,7 @@ public final class ClusterKey {
     private volatile Keys keys;
     private volatile @Nullable Signed last;
     /** Cache of verified tokens, with the expiry time of each entry. */
-    private final Map<String, Instant> known = new ConcurrentHashMap<>();
+    private final Map<String, Instant> verified = new ConcurrentHashMap<>();
 
     /**
      * Creates a cluster key.
@@ -71,7 +71,7 @@ public final class ClusterKey {
     public synchronized void replaceBy(String text) {
         if (text.equals(keys.text)) return;
         keys = new Keys(text, new TokenKey(text, 0, clock), keys.now, clock.instant());
-        known.clear();
+        verified.clear();
     }
 
     /** Rotates to the current key of another instance. */
@@ -87,13 +87,13 @@ public final class ClusterKey {
     /** Returns the token to send with a call, or the empty string if there is no key. */
     public String token() {
         Keys current = keys;
-        if (!current.now.isSet() && !current.before.isSet()) return "";
+        if (!current.now.isSet() && !current.previous.isSet()) return "";
         Instant now = clock.instant();
         Signed signed = last;
         if (signed != null && signed.keys == current && now.isBefore(signed.renewal)) return signed.token;
-        boolean usesOld = current.before.isSet() && now.isBefore(current.changed.plus(SIGNS_WITH_OLD));
-        String token = (usesOld ? current.before : current.now).signAudience(AUDIENCE, LIFE);
-        Instant renewal = usesOld ? current.changed.plus(SIGNS_WITH_OLD) : now.plus(RENEWAL);
+        boolean usesOld = current.previous.isSet() && now.isBefore(current.changed.plus(OLD_KEY_SIGN_PERIOD));
+        String token = (usesOld ? current.previous : current.now).signAudience(AUDIENCE, TOKEN_LIFETIME);
+        Instant renewal = usesOld ? current.changed.plus(OLD_KEY_SIGN_PERIOD) : now.plus(RENEWAL_INTERVAL);
         last = new Signed(current, token, renewal);
         return token;
     }
@@ -104,19 +104,19 @@ public final class ClusterKey {
         if (!current.now.isSet()) return true;
         if (token.isEmpty()) return false;
         Instant now = clock.instant();
-        Instant until = known.get(token);
+        Instant until = verified.get(token);
         if (until != null && now.isBefore(until)) return true;
-        boolean takesOld = now.isBefore(current.changed.plus(TAKES_OLD));
-        if (!isForCalls(current.now, token) && !(takesOld && isForCalls(current.before, token))) {
-            known.remove(token);
+        boolean acceptsOld = now.isBefore(current.changed.plus(OLD_KEY_ACCEPT_PERIOD));
+        if (!isGrpcToken(current.now, token) && !(acceptsOld && isGrpcToken(current.previous, token))) {
+            verified.remove(token);
             return false;
         }
-        if (known.size() >= MAX_KNOWN) known.clear();
-        known.put(token, now.plus(KNOWN));
+        if (verified.size() >= MAX_CACHED) verified.clear();
+        verified.put(token, now.plus(CACHE_TTL));
         return true;
     }
 
-    private static boolean isForCalls(TokenKey key, String token) {
+    private static boolean isGrpcToken(TokenKey key, String token) {
         return key.claims(token).filter(claims -> claims.text("aud").equals(AUDIENCE)).isPresent();
     }
 }

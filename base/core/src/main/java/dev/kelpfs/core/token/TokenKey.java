@@ -37,7 +37,7 @@ public final class TokenKey {
      *
      * @param key the key, or empty if none
      */
-    private record Secret(byte[] key, Duration life) {}
+    private record Secret(byte[] key, Duration lifetime) {}
 
     private final InstantSource clock;
     private volatile Secret secret;
@@ -73,7 +73,7 @@ public final class TokenKey {
      * @param fileId the file id, without {@code _N}
      */
     public String sign(String fileId) {
-        return sign(fileId, secret.life);
+        return sign(fileId, secret.lifetime);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class TokenKey {
      * @param count the number of ids, including {@code fileId}
      */
     public String sign(String fileId, long count) {
-        return sign(fileId, ",\"count\":" + count, secret.life);
+        return sign(fileId, ",\"count\":" + count, secret.lifetime);
     }
 
     /**
@@ -92,7 +92,7 @@ public final class TokenKey {
      *
      * @param written volume, comma, key and cookie, optionally followed by {@code _N} and an extension
      */
-    public String signWritten(String written) {
+    public String signVerbatim(String written) {
         if (!isSet() || written.isEmpty()) return "";
         int dot = written.indexOf('.');
         String fileId = dot < 0 ? written : written.substring(0, dot);
@@ -106,24 +106,24 @@ public final class TokenKey {
     }
 
     /** Like {@link #sign(String)}, but with an explicit lifetime; zero means no expiry. */
-    public String sign(String fileId, Duration life) {
-        return sign(fileId, "", life);
+    public String sign(String fileId, Duration lifetime) {
+        return sign(fileId, "", lifetime);
     }
 
     /** Returns a token for an audience rather than a file, or the empty string if there is no key. */
-    String signAudience(String audience, Duration life) {
-        return signClaims("\"aud\":\"" + audience + "\"", life);
+    String signAudience(String audience, Duration lifetime) {
+        return signClaims("\"aud\":\"" + audience + "\"", lifetime);
     }
 
-    private String sign(String fileId, String more, Duration life) {
+    private String sign(String fileId, String more, Duration lifetime) {
         // File ids consist of digits, a comma and hex digits, so they need no escaping.
-        return signClaims("\"fid\":\"" + fileId + "\"" + more, life);
+        return signClaims("\"fid\":\"" + fileId + "\"" + more, lifetime);
     }
 
-    private String signClaims(String claims, Duration life) {
+    private String signClaims(String claims, Duration lifetime) {
         byte[] key = secret.key;
         if (key.length == 0) return "";
-        String expiry = life.isZero() ? "" : ",\"exp\":" + clock.instant().plus(life).getEpochSecond();
+        String expiry = lifetime.isZero() ? "" : ",\"exp\":" + clock.instant().plus(lifetime).getEpochSecond();
         String signed = HEADER + "." + encode("{" + claims + expiry + "}");
         return signed + "." + BASE64.encodeToString(mac(SIGNING_ALGORITHM, key, signed));
     }

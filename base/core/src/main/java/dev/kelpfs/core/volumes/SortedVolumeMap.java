@@ -24,8 +24,8 @@ public final class SortedVolumeMap<T> {
     /** Returns the value for a volume, or null if absent. */
     @SuppressWarnings("unchecked")
     public @Nullable T get(int id) {
-        int place = find(id);
-        return place < 0 ? null : (T) values[place];
+        int position = find(id);
+        return position < 0 ? null : (T) values[position];
     }
 
     public boolean contains(int id) {
@@ -34,25 +34,25 @@ public final class SortedVolumeMap<T> {
 
     /** Sets the value of a volume. */
     public void put(int id, T value) {
-        int place = find(id);
-        if (place < 0) {
-            place = -place - 1;
+        int position = find(id);
+        if (position < 0) {
+            position = -position - 1;
             if (size == ids.length) resize(size + (size >> 1) + 1);
-            System.arraycopy(ids, place, ids, place + 1, size - place);
-            System.arraycopy(values, place, values, place + 1, size - place);
-            ids[place] = id;
+            System.arraycopy(ids, position, ids, position + 1, size - position);
+            System.arraycopy(values, position, values, position + 1, size - position);
+            ids[position] = id;
             size++;
         }
-        values[place] = value;
+        values[position] = value;
     }
 
     /** Removes a volume, if present. */
     public void remove(int id) {
-        int place = find(id);
-        if (place < 0) return;
+        int position = find(id);
+        if (position < 0) return;
         size--;
-        System.arraycopy(ids, place + 1, ids, place, size - place);
-        System.arraycopy(values, place + 1, values, place, size - place);
+        System.arraycopy(ids, position + 1, ids, position, size - position);
+        System.arraycopy(values, position + 1, values, position, size - position);
         values[size] = null;
         if (size < ids.length >> 2) resize(ids.length >> 1);
     }

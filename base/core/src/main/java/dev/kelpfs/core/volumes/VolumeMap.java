@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the value type
  */
 public final class VolumeMap<T> {
-    private static final int SMALLEST = 8;
+    private static final int MIN_CAPACITY = 8;
     /** Hash multiplier that scatters nearby ids. It is odd, so ids get distinct slots as long as there are enough. */
     private static final int SPREAD = 0x9E3779B9;
 
     /** Parallel arrays of ids and values. A slot with a null value is free. */
-    private int[] ids = new int[SMALLEST];
-    private @Nullable Object[] values = new Object[SMALLEST];
+    private int[] ids = new int[MIN_CAPACITY];
+    private @Nullable Object[] values = new Object[MIN_CAPACITY];
     private int size;
 
     public int size() {
@@ -34,17 +34,17 @@ public final class VolumeMap<T> {
 
     /** Sets the value of a volume. */
     public void put(int id, T value) {
-        int place = find(id);
-        if (values[place] == null) {
+        int slot = find(id);
+        if (values[slot] == null) {
             // Keep the load factor at or below 0.75 so that probe sequences stay short.
             if (size + 1 > ids.length - (ids.length >> 2)) {
                 resize(ids.length * 2);
-                place = find(id);
+                slot = find(id);
             }
-            ids[place] = id;
+            ids[slot] = id;
             size++;
         }
-        values[place] = value;
+        values[slot] = value;
     }
 
     /** Removes a volume, if present. */
@@ -55,14 +55,14 @@ public final class VolumeMap<T> {
         int mask = ids.length - 1;
         // Shift back later entries that the new gap would make unreachable.
         for (int next = free + 1 & mask; values[next] != null; next = next + 1 & mask) {
-            int wanted = start(ids[next]);
-            if ((next - wanted & mask) < (next - free & mask)) continue;
+            int home = start(ids[next]);
+            if ((next - home & mask) < (next - free & mask)) continue;
             ids[free] = ids[next];
             values[free] = values[next];
             free = next;
         }
         values[free] = null;
-        if (ids.length > SMALLEST && size < ids.length >> 3) resize(ids.length >> 1);
+        if (ids.length > MIN_CAPACITY && size < ids.length >> 3) resize(ids.length >> 1);
     }
 
     /** Returns an unordered view of the values. It must not be read while the map is being modified. */
@@ -83,8 +83,8 @@ public final class VolumeMap<T> {
     private final class Values implements Iterator<T> {
         private int next = after(-1);
 
-        private int after(int place) {
-            int found = place + 1;
+        private int after(int slot) {
+            int found = slot + 1;
             while (found < values.length && values[found] == null) found++;
             return found;
         }
@@ -107,9 +107,9 @@ public final class VolumeMap<T> {
     /** Returns the slot that holds an id, or the free slot where it belongs. */
     private int find(int id) {
         int mask = ids.length - 1;
-        int place = start(id);
-        while (values[place] != null && ids[place] != id) place = place + 1 & mask;
-        return place;
+        int slot = start(id);
+        while (values[slot] != null && ids[slot] != id) slot = slot + 1 & mask;
+        return slot;
     }
 
     private int start(int id) {
@@ -123,9 +123,9 @@ public final class VolumeMap<T> {
         values = new Object[length];
         for (int i = 0; i < oldIds.length; i++) {
             if (oldValues[i] == null) continue;
-            int place = find(oldIds[i]);
-            ids[place] = oldIds[i];
-            values[place] = oldValues[i];
+            int slot = find(oldIds[i]);
+            ids[slot] = oldIds[i];
+            values[slot] = oldValues[i];
         }
     }
 }

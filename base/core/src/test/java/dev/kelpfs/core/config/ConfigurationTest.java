@@ -17,13 +17,13 @@ class ConfigurationTest {
     private static final Path BROKEN = Path.of("broken");
     private static final KnownKeys KEYS = new KnownKeys(List.of(
             KnownKey.read("jwt.signing", "key"),
-            KnownKey.refused(Set.of("filer", "s3"), "jwt.filer_signing", "key"),
+            KnownKey.rejected(Set.of("filer", "s3"), "jwt.filer_signing", "key"),
             KnownKey.ignored(Set.of("filer"), "cors.allowed_origins", "values"),
             KnownKey.read("access", "ui"),
             KnownKey.read("guard", "white_list"),
             KnownKey.read("grpc.volume", "allowed_commonNames"),
-            KnownKey.refused(Set.of("filer"), "grpc.filer", "cert"),
-            KnownKey.refused(Set.of("filer"), "https.filer", "key"),
+            KnownKey.rejected(Set.of("filer"), "grpc.filer", "cert"),
+            KnownKey.rejected(Set.of("filer"), "https.filer", "key"),
             KnownKey.read("master.volume_growth", "copy_1", "copy_2"),
             KnownKey.ignored(Set.of("volume"), "volume.disk.io", "probe", "timeout", "min.samples", "recovery.coef"),
             KnownKey.read("maintenance.erasure_coding", "preferred_tags"),
@@ -45,7 +45,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void looksInTheGivenDirectoryFirstThenHereThenAtHomeThenInTheSystem() {
+    void searchesDirectoriesInOrder() {
         assertThat(ConfigurationDirectory.of("/given", Optional.of(Path.of("/home/kim"))).directories())
                 .containsExactly(Path.of("/given"), Path.of("."), Path.of("/home/kim/.seaweedfs"),
                         Path.of("/usr/local/etc/seaweedfs"), Path.of("/etc/seaweedfs"));
@@ -53,7 +53,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void takesTheFirstFileOfANameAndNothingFromTheOthers() {
+    void usesOnlyFirstMatchingFile() {
         Configuration configuration = load(
                 Map.of("./master.toml", "[master.volume_growth]\ncopy_1 = 3\n",
                         "/etc/seaweedfs/master.toml", "[master.volume_growth]\ncopy_1 = 9\ncopy_2 = 9\n"),
@@ -74,7 +74,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void keysHaveNoCase() {
+    void keysAreCaseInsensitive() {
         Configuration configuration = load(
                 Map.of("/given/security.toml", "[grpc.volume]\nALLOWED_commonnames = \"a,b\"\n"), Map.of(), "security");
         assertThat(configuration.text("grpc.volume.allowed_commonNames")).contains("a,b");
@@ -82,7 +82,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void theEnvironmentOverridesAFileAndWorksWithoutOne() {
+    void environmentOverridesOrReplacesFile() {
         Map<String, String> environment =
                 Map.of("WEED_GRPC_VOLUME_ALLOWED_COMMONNAMES", "x", "WEED_MASTER_VOLUME_GROWTH_COPY_1", "");
         Configuration configuration = load(
@@ -119,7 +119,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aValueOfTheWrongTypeIsAnErrorThatNamesItsPlace() {
+    void typeErrorReportsOrigin() {
         Configuration configuration = load(
                 Map.of("/given/master.toml", "[master.volume_growth]\ncopy_1 = \"many\"\n"), Map.of(), "master");
         assertThatThrownBy(() -> configuration.integer("master.volume_growth.copy_1", 7))
@@ -130,7 +130,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void anUnknownKeyIsAWarningThatNamesTheNearest() {
+    void warnsOfUnknownKeyWithSuggestion() {
         Configuration configuration = load(
                 Map.of("/given/security.toml", "[jwt.singing]\nkey = \"secret\"\n\n[zebra]\nstripes = 3\n"),
                 Map.of(), "security");
@@ -140,7 +140,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aFileThatCannotBeUsedIsSkippedWithAWarning() {
+    void skipsUnusableFileWithWarning() {
         Configuration configuration = load(
                 Map.of("/given/security.toml", "[jwt\nkey = ", "/given/master.toml", BROKEN.toString(),
                         "./volume.toml", "[volume.disk.io]\nprobe = true\n"),
@@ -152,7 +152,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aKeyWithAStarKnowsAllThatFit() {
+    void matchesWildcardKeys() {
         assertThat(KEYS.find("MySQL.hostname")).map(KnownKey::pattern).contains("mysql.*");
         assertThat(KEYS.find("mysql.pool.size")).map(KnownKey::pattern).contains("mysql.*.*");
         assertThat(KEYS.find("mysql.password")).as("an exact match takes precedence").map(KnownKey::pattern).contains("mysql.password");
@@ -160,7 +160,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void tellsWhatIsSetAndNotBuiltForTheComponentsOfThisProcess() {
+    void reportsUnsupportedSettingsPerComponent() {
         Configuration configuration = load(
                 Map.of("/given/security.toml",
                         "[jwt.signing]\nkey = \"secret\"\n[jwt.filer_signing]\nkey = \"other\"\n"
@@ -174,19 +174,19 @@ class ConfigurationTest {
     }
 
     @Test
-    void aProcessThatOthersRelyOnTakesNoBrokenFileAndMissesNoneThatWasThere() throws Exception {
+    void strictLoadRejectsBrokenOrRemovedFile() throws Exception {
         Map<String, String> files = new HashMap<>(Map.of("/given/security.toml", "[guard]\nwhite_list = \"10.0.0.1\"\n"));
         ConfigurationLoader loader = new ConfigurationLoader(
                 new ConfigurationDirectory(List.of(Path.of("/given"))), reader(files), Map.of(), KEYS);
         List<String> names = List.of("security", "master");
-        Configuration atStart = loader.loadIntact(names, Configuration.of(Map.of()));
+        Configuration atStart = loader.loadStrict(names, Configuration.of(Map.of()));
         assertThat(atStart.text("guard.white_list")).contains("10.0.0.1");
 
         files.put("/given/security.toml", "[guard]\nwhite_list = \"10.0.0.2\"\n");
-        assertThat(loader.loadIntact(names, atStart).text("guard.white_list")).contains("10.0.0.2");
+        assertThat(loader.loadStrict(names, atStart).text("guard.white_list")).contains("10.0.0.2");
         files.put("/given/security.toml", "[guard\n");
-        assertThatThrownBy(() -> loader.loadIntact(names, atStart)).hasMessageContaining("not valid TOML");
+        assertThatThrownBy(() -> loader.loadStrict(names, atStart)).hasMessageContaining("not valid TOML");
         files.remove("/given/security.toml");
-        assertThatThrownBy(() -> loader.loadIntact(names, atStart)).hasMessageContaining("security.toml no longer exists");
+        assertThatThrownBy(() -> loader.loadStrict(names, atStart)).hasMessageContaining("security.toml no longer exists");
     }
 }

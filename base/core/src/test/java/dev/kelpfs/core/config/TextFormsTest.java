@@ -18,19 +18,19 @@ class TextFormsTest {
         "60s, PT1M, 1m0s", "24h, PT24H, 24h0m0s", "5us, PT0.000005S, 5\u00b5s", "5\u00b5s, PT0.000005S, 5\u00b5s",
         "7ns, PT0.000000007S, 7ns", "-2m, PT-2M, -2m0s", "+.5h, PT30M, 30m0s", "90m, PT1H30M, 1h30m0s"
     })
-    void readsAndPrintsDurations(String text, Duration duration, String printed) {
+    void parsesAndFormatsDurations(String text, Duration duration, String printed) {
         assertThat(DurationText.parse(text)).isEqualTo(duration);
         assertThat(DurationText.of(duration)).isEqualTo(printed);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "1", "10", "s", "1x", "1h 30m", ".s", "1..5s", "1s2", "9999999h"})
-    void refusesWhatIsNoDuration(String text) {
+    void rejectsInvalidDuration(String text) {
         assertThatThrownBy(() -> DurationText.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aLeadingTildeIsTheHomeOfTheUser() {
+    void expandsLeadingTilde() {
         Path home = Path.of(System.getProperty("user.home"));
         assertThat(LocalPath.of("~/a/key.json")).isEqualTo(home.resolve("a/key.json"));
         assertThat(LocalPath.of("~")).isEqualTo(home);
@@ -38,7 +38,7 @@ class TextFormsTest {
     }
 
     @Test
-    void findsTheNearestNameOrNone() {
+    void suggestsClosestName() {
         List<String> names = List.of("port", "port.grpc", "dir", "volume.max", "master.peers", "volumeSizeLimitMB");
         assertThat(SpellingSuggestion.of("prot", names)).contains("port");
         assertThat(SpellingSuggestion.of("PORT", names)).contains("port");

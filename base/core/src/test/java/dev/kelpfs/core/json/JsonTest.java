@@ -14,7 +14,7 @@ class JsonTest {
     }
 
     @Test
-    void writesMembersInTheirOrder() {
+    void preservesFieldOrder() {
         String json = JsonObject.of(object -> object
                 .put("b", "<a>").put("a", 1).putIfAny("c", "").putIfAny("d", 0).put("e", true).raw("f", JsonText.array(List.of("1", "2"))));
         assertThat(json).isEqualTo("{\"b\":\"\\u003ca\\u003e\",\"a\":1,\"e\":true,\"f\":[1,2]}");
@@ -25,7 +25,7 @@ class JsonTest {
     }
 
     @Test
-    void indentsByTwoBlanksAndLeavesStringsAlone() {
+    void indentsByTwoSpacesOutsideStrings() {
         assertThat(JsonText.indented("{\"a\":[1,2],\"b\":{},\"c\":\"x,{\\\"}\"}"))
                 .isEqualTo("{\n  \"a\": [\n    1,\n    2\n  ],\n  \"b\": {},\n  \"c\": \"x,{\\\"}\"\n}");
     }

@@ -23,7 +23,7 @@ class ChunkManifestTest {
     }
 
     @Test
-    void isReadAsItWasWritten() throws Exception {
+    void roundTrips() throws Exception {
         FileId id = FileId.parse("3,01637037d6");
         ChunkManifest manifest = ChunkManifest.of("a\"b\\\n.bin", "x/y", List.of(Chunk.of(id, 0, 8), Chunk.of(id, 8, 4)));
         assertThat(new String(manifest.json(), StandardCharsets.UTF_8)).isEqualTo(
@@ -34,7 +34,7 @@ class ChunkManifestTest {
     }
 
     @Test
-    void takesOtherSpellingsAndOrdersTheChunks() throws Exception {
+    void ignoresFieldCaseAndSortsChunks() throws Exception {
         ChunkManifest manifest = read(bytes(
                 "{\"Extra\":[{}],\"Name\":null,\"CHUNKS\":[{\"Fid\":\"x\",\"offset\":5,\"size\":2},{\"size\":5}]}"));
         assertThat(manifest).isEqualTo(new ChunkManifest("", "", 0, List.of(new Chunk("", 0, 5), new Chunk("x", 5, 2))));
@@ -43,7 +43,7 @@ class ChunkManifestTest {
     }
 
     @Test
-    void aDiskThatFailsMakesNoOrdinaryFileOfAManifest() {
+    void ioErrorIsNotReportedAsMalformedManifest() {
         String chunk = "{\"fid\":\"3,01637037d6\",\"offset\":0,\"size\":1}";
         InputStream failing = new FilterInputStream(bytes("{\"chunks\":[" + (chunk + ",").repeat(999) + chunk + "]}")) {
             @Override
@@ -56,7 +56,7 @@ class ChunkManifestTest {
     }
 
     @Test
-    void whatIsTooLongIsNotReadWhole() {
+    void stopsReadingOversizedManifest() {
         InputStream endless = new InputStream() {
             @Override
             public int read() {

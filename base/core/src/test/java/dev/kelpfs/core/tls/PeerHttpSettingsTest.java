@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 class PeerHttpSettingsTest {
     /** A redirect, or an address with the wrong scheme, can lead to a TLS connection. */
     @Test
-    void aClientForPlainHttpSaysSoWhenItMeetsTls() throws Exception {
-        InetAddress here = InetAddress.getLoopbackAddress();
+    void plainHttpClientExplainsTlsFailure() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         HttpClient client = PeerHttpSettings.PLAIN.client().build();
-        try (ServerSocket server = new ServerSocket(0, 50, here)) {
-            URI secure = URI.create("https://" + here.getHostAddress() + ":" + server.getLocalPort());
+        try (ServerSocket server = new ServerSocket(0, 50, loopback)) {
+            URI secure = URI.create("https://" + loopback.getHostAddress() + ":" + server.getLocalPort());
             assertThatThrownBy(() -> client.send(HttpRequest.newBuilder(secure).build(), BodyHandlers.discarding()))
                     .hasStackTraceContaining("supports plain HTTP only");
         }

@@ -14,7 +14,7 @@ class ClusterKeyTest {
     }
 
     @Test
-    void callersWithTheSameKeyAreKnown() {
+    void acceptsCallersWithSameKey() {
         ClusterKey server = key("secret");
         ClusterKey caller = key("secret");
         for (int minute = 0; minute < 60; minute++) {
@@ -29,7 +29,7 @@ class ClusterKeyTest {
     }
 
     @Test
-    void aTokenExpires() {
+    void tokenExpires() {
         ClusterKey server = key("secret");
         String token = key("secret").token();
         assertThat(server.admits(token)).isTrue();
@@ -39,14 +39,14 @@ class ClusterKeyTest {
 
     /** Both are signed with the same key, but permission to write one file must not grant cluster administration. */
     @Test
-    void tokensForFilesAndForCallsAreNotTheSame() {
+    void fileAndRpcTokensAreNotInterchangeable() {
         TokenKey files = new TokenKey("secret", 10, () -> now);
         assertThat(key("secret").admits(files.sign("3,01637037d6"))).isFalse();
         assertThat(files.admits(key("secret").token(), "3,01637037d6")).isFalse();
     }
 
     @Test
-    void serversThatChangeTheKeyWithinMinutesKnowEachOtherAllTheTime() {
+    void staggeredKeyRotationCausesNoRejections() {
         ClusterKey early = key("old");
         ClusterKey late = key("old");
         early.replaceBy("new");
@@ -60,7 +60,7 @@ class ClusterKeyTest {
     }
 
     @Test
-    void theFirstKeyThatIsSetCounts() {
+    void usesFirstNonEmptyKey() {
         assertThat(ClusterKey.textOf("a", "b", "c", "d")).isEqualTo("a");
         assertThat(ClusterKey.textOf("", "b", "c", "d")).isEqualTo("b");
         assertThat(ClusterKey.textOf("", "", "", "d")).isEqualTo("d");

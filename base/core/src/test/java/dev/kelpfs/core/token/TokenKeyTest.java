@@ -34,7 +34,7 @@ class TokenKeyTest {
     }
 
     @Test
-    void admitsWhatItSignedUntilItExpiresOrTheKeyIsAnother() {
+    void acceptsOwnTokenUntilExpiryOrKeyChange() {
         String token = key.sign(FID);
         assertThat(key.admits(token, FID)).isTrue();
         assertThat(key.admits(token, "3,02637037d6")).isFalse();
@@ -47,16 +47,16 @@ class TokenKeyTest {
     }
 
     @Test
-    void aTokenForAWrittenIdIsGoodForNoneAfterIt() {
-        assertThat(key.admits(key.signWritten(FID + ".jpg"), FID, 0)).isTrue();
-        assertThat(key.admits(key.signWritten(FID), FID, 1)).isFalse();
-        assertThat(key.admits(key.signWritten(FID + "_2.jpg"), FID, 2)).isTrue();
-        assertThat(key.admits(key.signWritten(FID + "_2"), FID, 3)).isFalse();
-        assertThat(key.signWritten("3,nonsense") + key.signWritten("") + key.signWritten(FID + "\"_1")).isEmpty();
+    void writtenIdTokenDoesNotCoverLaterIds() {
+        assertThat(key.admits(key.signVerbatim(FID + ".jpg"), FID, 0)).isTrue();
+        assertThat(key.admits(key.signVerbatim(FID), FID, 1)).isFalse();
+        assertThat(key.admits(key.signVerbatim(FID + "_2.jpg"), FID, 2)).isTrue();
+        assertThat(key.admits(key.signVerbatim(FID + "_2"), FID, 3)).isFalse();
+        assertThat(key.signVerbatim("3,nonsense") + key.signVerbatim("") + key.signVerbatim(FID + "\"_1")).isEmpty();
     }
 
     @Test
-    void withoutAKeyNothingIsSignedAndEverybodyAdmitted() {
+    void emptyKeyDisablesSigningAndChecks() {
         key.replaceBy("", 10);
         assertThat(key.isSet()).isFalse();
         assertThat(key.sign(FID)).isEmpty();
@@ -66,7 +66,7 @@ class TokenKeyTest {
 
     @ParameterizedTest
     @CsvSource({"HS256, HmacSHA256", "HS384, HmacSHA384", "HS512, HmacSHA512"})
-    void admitsTokensThatOthersSigned(String algorithm, String mac) throws Exception {
+    void acceptsExternallySignedTokens(String algorithm, String mac) throws Exception {
         String token = token(algorithm, mac, "secret",
                 "{\"exp\":1700000001,\"more\":{\"fid\":\"x\"},\"fid\":\"" + FID
                         + "\",\"allowed_methods\":[\"GET\",7,[\"x\"],\"PUT\"],\"nbf\":null}");
@@ -79,12 +79,12 @@ class TokenKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a.b", "a.b.c", "a.b.c.d", "!!.??.--"})
-    void refusesGarbage(String token) {
+    void rejectsGarbage(String token) {
         assertThat(key.admits(token, FID)).isFalse();
     }
 
     @Test
-    void refusesOtherKeysAlgorithmsAndTimes() throws Exception {
+    void rejectsWrongKeyAlgorithmOrTime() throws Exception {
         String claims = "{\"fid\":\"" + FID + "\"}";
         assertThat(key.admits(token("HS256", "HmacSHA256", "other", claims), FID)).isFalse();
         assertThat(key.admits(token("none", "HmacSHA256", "secret", claims), FID)).isFalse();

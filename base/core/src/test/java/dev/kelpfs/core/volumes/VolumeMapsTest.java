@@ -12,7 +12,7 @@ class VolumeMapsTest {
     private static final int CHANGES = 4_000;
 
     @Test
-    void theyHoldWhatAMapOfJavaHolds() {
+    void behaveLikeJdkMap() {
         Random random = new Random(CHANGES);
         for (int range : new int[] {4, 100, 3_000, Integer.MAX_VALUE}) {
             VolumeMap<String> hashed = new VolumeMap<>();

@@ -42,7 +42,7 @@ public final class FaultyDisk implements Disk {
     @GuardedBy("this")
     private final Map<Path, FileHistory> durableNames = new HashMap<>();
     @GuardedBy("this")
-    private final List<NameChange> namesSince = new ArrayList<>();
+    private final List<NameChange> unsyncedNameChanges = new ArrayList<>();
     @GuardedBy("this")
     private int calls;
     @GuardedBy("this")
@@ -102,7 +102,7 @@ public final class FaultyDisk implements Disk {
     /** Returns the disk as a restarted process would find it if power were lost now. */
     public synchronized MemoryDisk afterPowerLoss(PowerLossChoices losses) {
         Map<Path, FileHistory> left = new HashMap<>(durableNames);
-        for (NameChange change : namesSince) {
+        for (NameChange change : unsyncedNameChanges) {
             if (losses.choose(2) == 0) apply(change, left);
         }
         return diskWith(left, file -> file.after(losses));
@@ -185,16 +185,16 @@ public final class FaultyDisk implements Disk {
         Path parent = clean(directory);
         Set<Path> covered = new HashSet<>();
         Set<NameChange> durable = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (NameChange change : namesSince.reversed()) {
-            Set<Path> places = paths(change);
-            if (places.stream().noneMatch(path -> parent.equals(path.getParent()) || covered.contains(path))) continue;
-            covered.addAll(places);
+        for (NameChange change : unsyncedNameChanges.reversed()) {
+            Set<Path> changedPaths = paths(change);
+            if (changedPaths.stream().noneMatch(path -> parent.equals(path.getParent()) || covered.contains(path))) continue;
+            covered.addAll(changedPaths);
             durable.add(change);
         }
-        for (NameChange change : namesSince) {
+        for (NameChange change : unsyncedNameChanges) {
             if (durable.contains(change)) apply(change, durableNames);
         }
-        namesSince.removeIf(durable::contains);
+        unsyncedNameChanges.removeIf(durable::contains);
     }
 
     @Override
@@ -294,7 +294,7 @@ public final class FaultyDisk implements Disk {
     @GuardedBy("this")
     private void changeName(NameChange change) {
         apply(change, names);
-        namesSince.add(change);
+        unsyncedNameChanges.add(change);
     }
 
     private static void apply(NameChange change, Map<Path, FileHistory> to) {

@@ -39,9 +39,9 @@ final class FaultyFile implements DiskFile {
         boolean wasAlive = !disk.hasCrashed();
         try {
             disk.inject(DiskCall.Kind.WRITE, path, bytes.length, done -> write(bytes, done, offset));
-        } catch (CrashedException died) {
+        } catch (CrashedException crash) {
             if (wasAlive) disk.recordCrash(history, offset, bytes);
-            throw died;
+            throw crash;
         }
         write(bytes, bytes.length, offset);
     }

@@ -21,7 +21,7 @@ final class FileHistory {
         /** The next sync makes it durable. */
         PENDING,
         /** Covered by a failed sync. The kernel has marked it clean, so no later sync makes it durable. */
-        DOUBTFUL,
+        IN_DOUBT,
         /** Durable, but listed separately because an earlier change is not. */
         DURABLE
     }
@@ -29,7 +29,7 @@ final class FileHistory {
     private record Step(Change change, State state) {}
 
     /** Decides the outcome of one change after a power loss: applied, lost, or partially applied. */
-    private interface Fate {
+    private interface Outcome {
         byte[] of(byte[] content, Step step);
     }
 
@@ -58,7 +58,7 @@ final class FileHistory {
     }
 
     void syncFailed() {
-        settlePending(State.DOUBTFUL);
+        settlePending(State.IN_DOUBT);
     }
 
     private void settlePending(State state) {
@@ -116,9 +116,9 @@ final class FileHistory {
         return result.length < end && losses.choose(2) == 1 ? Arrays.copyOf(result, end) : result;
     }
 
-    private byte[] replay(Fate fate) {
+    private byte[] replay(Outcome outcome) {
         byte[] content = durable;
-        for (Step step : since) content = fate.of(content, step);
+        for (Step step : since) content = outcome.of(content, step);
         return content;
     }
 

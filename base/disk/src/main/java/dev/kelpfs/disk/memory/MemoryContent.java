@@ -23,11 +23,11 @@ final class MemoryContent {
     @GuardedBy("this")
     private int size;
     @GuardedBy("this")
-    private long taken; // space used by content and reservations; 0 once the file is deleted
+    private long allocatedBytes; // space used by content and reservations; 0 once the file is deleted
     @GuardedBy("this")
     private Instant modified;
     @GuardedBy("this")
-    private boolean hasName = true;
+    private boolean isLinked = true;
 
     MemoryContent(Path path, MemorySpace space, InstantSource clock) {
         this(path, new byte[0], space, clock);
@@ -43,7 +43,7 @@ final class MemoryContent {
         this.bytes = bytes;
         this.shared = true;
         this.size = bytes.length;
-        this.taken = bytes.length;
+        this.allocatedBytes = bytes.length;
         this.space = space;
         this.clock = clock;
         this.modified = clock.instant();
@@ -65,9 +65,9 @@ final class MemoryContent {
         if (offset > MAX_BYTES - source.remaining()) throw new DiskFullException(path);
         long end = offset + source.remaining();
         if (end > size) {
-            long room = space.freeBytes();
-            if (hasName && end - taken > room) {
-                int fits = (int) Math.max(0, taken + room - offset);
+            long available = space.freeBytes();
+            if (isLinked && end - allocatedBytes > available) {
+                int fits = (int) Math.max(0, allocatedBytes + available - offset);
                 if (fits > 0) write(source.slice(source.position(), fits), offset);
                 throw new DiskFullException(path);
             }
@@ -93,9 +93,9 @@ final class MemoryContent {
 
     @GuardedBy("this")
     private void take(long bytes) throws DiskFullException {
-        if (!hasName || bytes <= taken) return;
-        space.take(path, bytes - taken);
-        taken = bytes;
+        if (!isLinked || bytes <= allocatedBytes) return;
+        space.take(path, bytes - allocatedBytes);
+        allocatedBytes = bytes;
     }
 
     synchronized int size() {
@@ -109,16 +109,16 @@ final class MemoryContent {
         if (shared) copyBytes((int) newSize);
         else Arrays.fill(bytes, (int) newSize, size, (byte) 0);
         // As on real file systems, this also releases space reserved past the new end.
-        if (hasName) space.release(taken - newSize);
-        if (hasName) taken = newSize;
+        if (isLinked) space.release(allocatedBytes - newSize);
+        if (isLinked) allocatedBytes = newSize;
         size = (int) newSize;
         modified = clock.instant();
     }
 
     synchronized void unlink() {
-        space.release(taken);
-        taken = 0;
-        hasName = false;
+        space.release(allocatedBytes);
+        allocatedBytes = 0;
+        isLinked = false;
     }
 
     synchronized byte[] bytes() {

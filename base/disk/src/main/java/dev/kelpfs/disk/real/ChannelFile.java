@@ -78,7 +78,7 @@ final class ChannelFile implements DiskFile {
     public int read(ByteBuffer target, long offset) throws IOException {
         checkOpen();
         if (target.isReadOnly()) throw new ReadOnlyBufferException();
-        return done(channel.read(target, offset), "read at " + offset + " of");
+        return resultOf(channel.read(target, offset), "read at " + offset + " of");
     }
 
     @Override
@@ -96,7 +96,7 @@ final class ChannelFile implements DiskFile {
         checkWritable();
         long at = offset;
         for (ByteBuffer source : sources) {
-            while (source.hasRemaining()) at += done(channel.write(source, at), "write at " + at + " of");
+            while (source.hasRemaining()) at += resultOf(channel.write(source, at), "write at " + at + " of");
         }
     }
 
@@ -105,7 +105,7 @@ final class ChannelFile implements DiskFile {
         try {
             return channel.size();
         } catch (IOException failed) {
-            throw named(failed, "size of");
+            throw translate(failed, "size of");
         }
     }
 
@@ -117,7 +117,7 @@ final class ChannelFile implements DiskFile {
         try {
             channel.truncate(size);
         } catch (IOException failed) {
-            throw named(failed, "truncate");
+            throw translate(failed, "truncate");
         }
     }
 
@@ -130,7 +130,7 @@ final class ChannelFile implements DiskFile {
         try {
             channel.force(metadata);
         } catch (IOException failed) {
-            throw named(failed, "sync");
+            throw translate(failed, "sync");
         }
     }
 
@@ -140,11 +140,11 @@ final class ChannelFile implements DiskFile {
     }
 
     // The future is already complete when the channel returns it, so this never blocks and cannot be interrupted.
-    private int done(Future<Integer> result, String operation) throws IOException {
+    private int resultOf(Future<Integer> result, String operation) throws IOException {
         try {
             return result.get();
         } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException io) throw named(io, operation);
+            if (failed.getCause() instanceof IOException io) throw translate(io, operation);
             throw new IllegalStateException("file channel for " + path + " failed", failed.getCause());
         } catch (InterruptedException impossible) {
             Thread.currentThread().interrupt();
@@ -166,7 +166,7 @@ final class ChannelFile implements DiskFile {
     }
 
     // The JDK exposes the cause only through the message text.
-    private IOException named(IOException failed, String operation) {
+    private IOException translate(IOException failed, String operation) {
         if (failed instanceof ClosedChannelException) return failed;
         String text = String.valueOf(failed.getMessage());
         if (text.contains("No space left") || text.contains("quota exceeded")) return new DiskFullException(path);

@@ -208,7 +208,7 @@ final class NativeCalls {
             Linker linker = Linker.nativeLinker();
             Optional<MemorySegment> symbol = linker.defaultLookup().find(name);
             return symbol.isEmpty() ? null : linker.downcallHandle(symbol.get(), FIVE_WORDS, Linker.Option.captureCallState("errno"));
-        } catch (IllegalCallerException | UnsupportedOperationException | IllegalArgumentException notAllowedHere) {
+        } catch (IllegalCallerException | UnsupportedOperationException | IllegalArgumentException unsupported) {
             return null;
         }
     }

@@ -28,7 +28,7 @@ final class NativeFile implements DiskFile {
     private static final int CLOSED = Integer.MIN_VALUE;
 
     /** The JVM's file name encoding, so that a name refers to the same file here as in {@code java.nio.file}. */
-    private static final Charset NAMES = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+    private static final Charset FILE_NAME_CHARSET = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
 
     private final Path path;
     private final int fd;
@@ -76,7 +76,7 @@ final class NativeFile implements DiskFile {
     }
 
     private static int descriptor(Path path, int flags) throws IOException {
-        byte[] name = path.toAbsolutePath().toString().getBytes(NAMES);
+        byte[] name = path.toAbsolutePath().toString().getBytes(FILE_NAME_CHARSET);
         ScratchMemory scratch = ScratchMemory.take();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment text = arena.allocate(name.length + 1L); // zero-filled, so the name is NUL-terminated
@@ -150,7 +150,7 @@ final class NativeFile implements DiskFile {
             int error = scratch.error();
             switch (error) {
                 case NativeCalls.EAGAIN, NativeCalls.EINTR -> {}
-                case NativeCalls.EOPNOTSUPP, NativeCalls.ENOSYS -> support.refuse();
+                case NativeCalls.EOPNOTSUPP, NativeCalls.ENOSYS -> support.markUnsupported();
                 default -> throw NativeFailures.of(path, "read at " + offset + " of", error);
             }
             return WOULD_BLOCK;

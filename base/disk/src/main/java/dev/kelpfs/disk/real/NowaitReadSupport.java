@@ -13,7 +13,7 @@ final class NowaitReadSupport {
     }
 
     /** Marks non-blocking reads as unsupported, so that they are not attempted again. */
-    void refuse() {
+    void markUnsupported() {
         supported = false;
     }
 }

@@ -130,9 +130,9 @@ public final class RealDisk implements Disk {
         if (Files.isDirectory(to)) throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        } catch (AtomicMoveNotSupportedException twoFileSystems) {
+        } catch (AtomicMoveNotSupportedException crossDevice) {
             throw new IOException("cannot atomically rename " + from + " to " + to + ": they are on different file systems",
-                    twoFileSystems);
+                    crossDevice);
         }
     }
 
@@ -220,6 +220,6 @@ public final class RealDisk implements Disk {
     @Override
     public DiskLock lock(Path path, String owner) throws IOException {
         if (Files.isDirectory(path)) throw new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
-        return RealLock.take(path, owner);
+        return RealLock.acquire(path, owner);
     }
 }

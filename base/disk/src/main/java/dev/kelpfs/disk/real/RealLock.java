@@ -23,7 +23,7 @@ final class RealLock implements DiskLock {
     private static final int MAX_OWNER_BYTES = 4096;
 
     /** Holder descriptions by file key, shared by all disk instances in the process. */
-    private static final ConcurrentMap<Object, String> HELD_HERE = new ConcurrentHashMap<>();
+    private static final ConcurrentMap<Object, String> HELD_LOCKS = new ConcurrentHashMap<>();
 
     private final Object key;
     private final ChannelFile file;
@@ -35,9 +35,9 @@ final class RealLock implements DiskLock {
     }
 
     // Synchronized because creating the file also closes it, which must not release another caller's lock.
-    static synchronized RealLock take(Path path, String owner) throws IOException {
+    static synchronized RealLock acquire(Path path, String owner) throws IOException {
         Object key = keyOf(path);
-        String holder = HELD_HERE.putIfAbsent(key, owner);
+        String holder = HELD_LOCKS.putIfAbsent(key, owner);
         if (holder != null) throw new LockHeldException(path, holder);
         ChannelFile file = null;
         try {
@@ -51,7 +51,7 @@ final class RealLock implements DiskLock {
             try {
                 if (file != null) file.close();
             } finally {
-                HELD_HERE.remove(key);
+                HELD_LOCKS.remove(key);
             }
             throw failed;
         }
@@ -61,7 +61,7 @@ final class RealLock implements DiskLock {
     private static Object keyOf(Path path) throws IOException {
         try {
             Files.createFile(path, OwnerOnly.attributes(path));
-        } catch (FileAlreadyExistsException there) {
+        } catch (FileAlreadyExistsException exists) {
             // Nothing was opened.
         }
         Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
@@ -80,7 +80,7 @@ final class RealLock implements DiskLock {
         try {
             file.close();
         } finally {
-            HELD_HERE.remove(key);
+            HELD_LOCKS.remove(key);
         }
     }
 }

@@ -44,8 +44,8 @@ final class ScratchMemory {
     static ScratchMemory take() {
         int slot = slot();
         for (int i = 0; i < PROBES; i++) {
-            ScratchMemory kept = FREE.getAndSet(slot + i & (SLOTS - 1), null);
-            if (kept != null) return kept;
+            ScratchMemory pooled = FREE.getAndSet(slot + i & (SLOTS - 1), null);
+            if (pooled != null) return pooled;
         }
         return new ScratchMemory();
     }

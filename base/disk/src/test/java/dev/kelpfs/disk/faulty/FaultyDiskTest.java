@@ -34,10 +34,10 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void asksThePlanAboutEachCallInOrder() throws IOException {
-        List<DiskCall> met = new ArrayList<>();
+    void consultsPlanForEachCallInOrder() throws IOException {
+        List<DiskCall> observed = new ArrayList<>();
         FaultyDisk watched = new FaultyDisk(new MemoryDisk(), call -> {
-            met.add(call);
+            observed.add(call);
             return Fault.NONE;
         });
         watched.createDirectories(Path.of("/directory"));
@@ -55,7 +55,7 @@ class FaultyDiskTest extends DiskContract {
         watched.syncDirectory(Path.of("/"));
         watched.delete(FILE); // The file no longer exists.
         watched.delete(OTHER);
-        assertThat(met).containsExactly(
+        assertThat(observed).containsExactly(
                 new DiskCall(1, Kind.CREATE, FILE, 0),
                 new DiskCall(2, Kind.WRITE, FILE, 3),
                 new DiskCall(3, Kind.RESERVE, FILE, 10),
@@ -70,7 +70,7 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void anyCallCanFailAndChangesNothingThen() throws IOException {
+    void failedCallChangesNothing() throws IOException {
         for (Kind kind : Kind.values()) {
             boolean[] armed = {false};
             FaultyDisk faulty = new FaultyDisk(new MemoryDisk(), call -> armed[0] && call.kind() == kind
@@ -101,7 +101,7 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void aFailingWriteMayHaveDoneAPart() throws IOException {
+    void failedWriteMayBePartial() throws IOException {
         FaultyDisk faulty = new FaultyDisk(new MemoryDisk(), call -> call.number() == 2
                 ? new Fault.Fail(new DiskFullException(call.path()), 3) : Fault.NONE);
         try (DiskFile file = faulty.open(FILE, Open.CREATE)) {
@@ -113,7 +113,7 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void fillsUpWithTheDiskBelow() throws IOException {
+    void fillsUpWithUnderlyingDisk() throws IOException {
         FaultyDisk faulty = new FaultyDisk(new MemoryDisk(InstantSource.fixed(Instant.EPOCH), 8), FaultPlan.NONE);
         try (DiskFile file = faulty.open(FILE, Open.CREATE)) {
             file.write(text("abcd"), 0);
@@ -128,7 +128,7 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void theDeathOfTheProcessTearsTheCallItFallsInto() throws IOException {
+    void crashTearsInFlightWrite() throws IOException {
         for (int done = 0; done <= 6; done++) {
             FaultyDisk dying = new FaultyDisk(new MemoryDisk(), FaultPlan.crashAt(3, done));
             DiskFile file = dying.open(FILE, Open.CREATE);
@@ -137,17 +137,17 @@ class FaultyDiskTest extends DiskContract {
             assertThat(dying.hasCrashed()).isTrue();
             String left = "abcdef".substring(0, done) + "......".substring(done);
             assertThat(content(dying.afterProcessDeath())).isEqualTo(left);
-            FaultyDisk atOnce = new FaultyDisk(new MemoryDisk(), FaultPlan.crashAt(3, 0));
-            DiskFile same = atOnce.open(FILE, Open.CREATE);
+            FaultyDisk immediate = new FaultyDisk(new MemoryDisk(), FaultPlan.crashAt(3, 0));
+            DiskFile same = immediate.open(FILE, Open.CREATE);
             same.write(text("......"), 0);
             assertThatThrownBy(() -> same.write(text("abcdef"), 0)).isInstanceOf(CrashedException.class);
             assertThatThrownBy(() -> same.write(text("later"), 0)).isInstanceOf(CrashedException.class);
-            assertThat(content(atOnce.afterProcessDeath(done))).as("torn length chosen after the crash").isEqualTo(left);
+            assertThat(content(immediate.afterProcessDeath(done))).as("torn length chosen after the crash").isEqualTo(left);
         }
     }
 
     @Test
-    void onlyAWriteCanBeDoneInPart() throws IOException {
+    void onlyWritesCanBeTorn() throws IOException {
         FaultyDisk dying = new FaultyDisk(new MemoryDisk(), FaultPlan.crashAt(2, 0));
         DiskFile file = dying.open(FILE, Open.CREATE);
         assertThatThrownBy(file::sync).isInstanceOf(CrashedException.class);
@@ -156,7 +156,7 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void theDeadDoNothingMore() throws IOException {
+    void rejectsAllCallsAfterCrash() throws IOException {
         boolean[] armed = {false};
         FaultyDisk dying = new FaultyDisk(new MemoryDisk(), _ -> armed[0] ? new Fault.Crash(0) : Fault.NONE);
         DiskFile file = dying.open(FILE, Open.CREATE);
@@ -191,7 +191,7 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void locksEndWithTheProcess() throws IOException {
+    void crashReleasesLocks() throws IOException {
         FaultyDisk dying = new FaultyDisk(new MemoryDisk(), FaultPlan.NONE);
         try (DiskLock held = dying.lock(FILE, "holder")) {
             MemoryDisk next = dying.afterProcessDeath();

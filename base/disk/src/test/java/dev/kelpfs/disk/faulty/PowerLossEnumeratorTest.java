@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PowerLossEnumeratorTest {
     @Test
-    void walksThroughAllSequencesOnce() {
+    void enumeratesEachSequenceOnce() {
         List<String> seen = new ArrayList<>();
         PowerLossEnumerator losses = new PowerLossEnumerator();
         do {
@@ -23,7 +23,7 @@ class PowerLossEnumeratorTest {
     }
 
     @Test
-    void startsWithWhatSurvives() {
+    void startsWithNoLoss() {
         PowerLossEnumerator losses = new PowerLossEnumerator();
         assertThat(losses.choose(5)).isZero();
         assertThat(losses.choose(2)).isZero();
@@ -38,13 +38,13 @@ class PowerLossEnumeratorTest {
     }
 
     @Test
-    void tearsBehindEveryByteIfAsked() {
+    void canTearAtEveryByte() {
         assertThat(tears(PowerLossEnumerator.tearingAtEveryByte(), 5)).containsExactly(1, 2, 3, 4);
         assertThat(tears(PowerLossEnumerator.tearingAtEveryByte(), 2)).containsExactly(1);
     }
 
     @Test
-    void keepsEverySubsetOfFewPagesAndSomeOfMany() {
+    void enumeratesSmallPageSetsAndSamplesLargeOnes() {
         assertThat(pages(2)).containsExactlyInAnyOrder("x-", "-x");
         assertThat(pages(3)).containsExactlyInAnyOrder("x--", "-x-", "xx-", "--x", "x-x", "-xx");
         assertThat(pages(4)).doesNotHaveDuplicates().hasSize(14).allMatch(text -> text.contains("x") && text.contains("-"));
@@ -67,7 +67,7 @@ class PowerLossEnumeratorTest {
     }
 
     @Test
-    void noticesARunThatCannotBeRepeated() {
+    void detectsNondeterministicRun() {
         PowerLossEnumerator losses = new PowerLossEnumerator();
         losses.choose(2);
         assertThat(losses.next()).isTrue();

@@ -35,12 +35,12 @@ class PowerLossTest {
     private static final Path B = Path.of("/b");
     private static final Path C = Path.of("/c");
     private static final String NOTHING = "";
-    private static final int PLACES = 100;
+    private static final int POSITIONS = 100;
     private static final int ABSENT = 1000;
 
     @Test
     void writesAreKeptLostTornOrLeaveZeros() throws IOException {
-        FaultyDisk disk = holding(A, "synced");
+        FaultyDisk disk = diskWith(A, "synced");
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.write(text("XY"), 0);
             file.write(text("Z"), 8);
@@ -49,38 +49,38 @@ class PowerLossTest {
         for (String head : Set.of("synced", "Xynced", "XYnced")) {
             for (String tail : Set.of("", "\0\0Z", "\0\0\0")) legal.add("a=" + head + tail);
         }
-        assertThat(remainders(disk)).isEqualTo(legal);
+        assertThat(outcomes(disk)).isEqualTo(legal);
     }
 
     @Test
     void laterWritesMayOutliveEarlierOnes() throws IOException {
-        FaultyDisk disk = holding(A, "");
+        FaultyDisk disk = diskWith(A, "");
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.write(text("1"), 0);
             file.write(text("2"), 1);
         }
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("a=", "a=\0", "a=1", "a=1\0", "a=\0\0", "a=12", "a=\0" + "2");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=", "a=\0", "a=1", "a=1\0", "a=\0\0", "a=12", "a=\0" + "2");
     }
 
     @Test
-    void pagesArriveInAnyOrder() throws IOException {
-        FaultyDisk disk = holding(A, "-".repeat(8192));
+    void pagesPersistInAnyOrder() throws IOException {
+        FaultyDisk disk = diskWith(A, "-".repeat(8192));
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.write(text("x".repeat(200)), 4000);
         }
         String[] left = {"-".repeat(4000), "-".repeat(3992)};
-        assertThat(remainders(disk)).contains(
+        assertThat(outcomes(disk)).contains(
                 "a=" + left[0] + "x".repeat(200) + left[1],
                 "a=" + left[0] + "-".repeat(96) + "x".repeat(104) + left[1], // The second page without the first.
                 "a=" + left[0] + "-".repeat(200) + left[1]);
     }
 
     @Test
-    void anySubsetOfThePagesOfAWriteMayArrive() throws IOException {
+    void anySubsetOfWrittenPagesMayPersist() throws IOException {
         // Four pages: the last byte of one, two full pages, and the first byte of the next.
         int[] bounds = {4095, 4096, 8192, 12_288, 12_289};
         for (String before : new String[] {"-".repeat(20_000), ""}) {
-            FaultyDisk disk = holding(A, before);
+            FaultyDisk disk = diskWith(A, before);
             try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
                 file.write(text("x".repeat(bounds[4] - bounds[0])), bounds[0]);
             }
@@ -96,7 +96,7 @@ class PowerLossTest {
                 content.setLength(Math.max(content.length(), bounds[4])); // The length is persisted separately from the content.
                 legal.add("a=" + content);
             }
-            Set<String> left = remainders(disk);
+            Set<String> left = outcomes(disk);
             assertThat(left.containsAll(legal)).as("%d bytes before", before.length()).isTrue();
             left.removeAll(legal);
             // The write is either lost entirely or replaced by zeros; here, all three tear positions fall on page
@@ -107,7 +107,7 @@ class PowerLossTest {
 
     @Test
     void randomLossesKeepEverySubsetOfPages() throws IOException {
-        FaultyDisk disk = holding(A, "-".repeat(5 * 4096));
+        FaultyDisk disk = diskWith(A, "-".repeat(5 * 4096));
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.write(text("x".repeat(5 * 4096)), 0);
         }
@@ -127,7 +127,7 @@ class PowerLossTest {
 
     @Test
     void tearsAtAnyByte() throws IOException {
-        FaultyDisk disk = holding(A, "......");
+        FaultyDisk disk = diskWith(A, "......");
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.write(text("abcdef"), 0);
         }
@@ -140,39 +140,39 @@ class PowerLossTest {
 
     @Test
     void truncationsAreKeptOrLost() throws IOException {
-        FaultyDisk disk = holding(A, "content");
+        FaultyDisk disk = diskWith(A, "content");
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.truncate(3);
-            assertThat(remainders(disk)).containsExactlyInAnyOrder("a=con", "a=content");
+            assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=con", "a=content");
             file.sync();
-            assertThat(remainders(disk)).containsExactly("a=con");
+            assertThat(outcomes(disk)).containsExactly("a=con");
         }
     }
 
     @Test
-    void aSyncCoversItsFileOnly() throws IOException {
-        FaultyDisk disk = holding(A, "", B, "");
+    void syncCoversOnlyItsFile() throws IOException {
+        FaultyDisk disk = diskWith(A, "", B, "");
         try (DiskFile a = disk.open(A, Open.READ_WRITE); DiskFile b = disk.open(B, Open.READ_WRITE)) {
             a.write(text("a"), 0);
             b.write(text("b"), 0);
             a.sync();
         }
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("a=a b=", "a=a b=\0", "a=a b=b");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=a b=", "a=a b=\0", "a=a b=b");
     }
 
     @Test
-    void aSyncThroughOneHandleCoversWhatCameThroughAnother() throws IOException {
-        FaultyDisk disk = holding(A, "");
+    void syncCoversWritesFromOtherHandles() throws IOException {
+        FaultyDisk disk = diskWith(A, "");
         try (DiskFile writer = disk.open(A, Open.READ_WRITE); DiskFile syncer = disk.open(A, Open.READ_WRITE)) {
             writer.write(text("a"), 0);
             syncer.sync();
         }
-        assertThat(remainders(disk)).containsExactly("a=a");
+        assertThat(outcomes(disk)).containsExactly("a=a");
     }
 
     @Test
-    void aNameLastsOnceItsDirectoryIsSynced() throws IOException {
-        FaultyDisk disk = holding();
+    void entryIsDurableAfterDirectorySync() throws IOException {
+        FaultyDisk disk = diskWith();
         disk.createDirectories(Path.of("/inner"));
         for (Path path : new Path[] {A, Path.of("/inner/b")}) {
             try (DiskFile file = disk.open(path, Open.CREATE_NEW)) {
@@ -180,90 +180,90 @@ class PowerLossTest {
                 file.sync();
             }
         }
-        assertThat(remainders(disk)).containsExactlyInAnyOrder(NOTHING, "a=x", "inner/b=x", "a=x inner/b=x");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder(NOTHING, "a=x", "inner/b=x", "a=x inner/b=x");
         disk.syncDirectory(ROOT);
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("a=x", "a=x inner/b=x");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=x", "a=x inner/b=x");
         disk.syncDirectory(Path.of("/inner"));
-        assertThat(remainders(disk)).containsExactly("a=x inner/b=x");
+        assertThat(outcomes(disk)).containsExactly("a=x inner/b=x");
     }
 
     @Test
-    void aRenameHappensAsAWholeOrNotAtAll() throws IOException {
-        FaultyDisk disk = holding(A, "new", B, "old");
+    void renameIsAtomic() throws IOException {
+        FaultyDisk disk = diskWith(A, "new", B, "old");
         disk.rename(A, B);
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("a=new b=old", "b=new");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=new b=old", "b=new");
         disk.syncDirectory(ROOT);
-        assertThat(remainders(disk)).containsExactly("b=new");
+        assertThat(outcomes(disk)).containsExactly("b=new");
     }
 
     @Test
-    void aRenameDoesNotMakeContentDurable() throws IOException {
-        FaultyDisk disk = holding(B, "old");
+    void renameDoesNotSyncContent() throws IOException {
+        FaultyDisk disk = diskWith(B, "old");
         try (DiskFile file = disk.open(A, Open.CREATE_NEW)) {
             file.write(text("n"), 0);
         }
         disk.rename(A, B);
         disk.syncDirectory(ROOT);
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("b=", "b=\0", "b=n");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("b=", "b=\0", "b=n");
     }
 
     @Test
-    void aFileThatIsRenamedTwiceHasOneName() throws IOException {
-        FaultyDisk disk = holding(A, "x");
+    void twiceRenamedFileHasOneName() throws IOException {
+        FaultyDisk disk = diskWith(A, "x");
         disk.rename(A, B);
         disk.rename(B, C);
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("a=x", "b=x", "c=x");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=x", "b=x", "c=x");
     }
 
     @Test
     void deletionsAreKeptOrLost() throws IOException {
-        FaultyDisk disk = holding(A, "x");
+        FaultyDisk disk = diskWith(A, "x");
         disk.delete(A);
-        assertThat(remainders(disk)).containsExactlyInAnyOrder(NOTHING, "a=x");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder(NOTHING, "a=x");
         disk.syncDirectory(ROOT);
-        assertThat(remainders(disk)).containsExactly(NOTHING);
+        assertThat(outcomes(disk)).containsExactly(NOTHING);
     }
 
     @Test
-    void aFileWhoseDirectoryWentComesBackWithIt() throws IOException {
-        FaultyDisk disk = holding();
+    void fileReappearsWithDeletedDirectory() throws IOException {
+        FaultyDisk disk = diskWith();
         disk.createDirectories(Path.of("/inner"));
         disk.open(Path.of("/inner/a"), Open.CREATE_NEW).close();
         disk.syncDirectory(Path.of("/inner"));
         disk.deleteTree(Path.of("/inner"));
-        assertThat(remainders(disk)).containsExactlyInAnyOrder(NOTHING, "inner/a=");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder(NOTHING, "inner/a=");
         disk.syncDirectory(ROOT);
         assertThat(disk.isDirectory(Path.of("/inner"))).isFalse();
     }
 
     @Test
-    void nothingOlderUndoesASyncedRename() throws IOException {
-        FaultyDisk disk = holding(A, "new");
+    void syncedRenameIsNotUndoneByOlderChanges() throws IOException {
+        FaultyDisk disk = diskWith(A, "new");
         disk.createDirectories(Path.of("/inner"));
         disk.open(Path.of("/inner/b"), Open.CREATE_NEW).close();
         disk.rename(A, Path.of("/inner/b"));
         disk.syncDirectory(ROOT);
-        assertThat(remainders(disk)).containsExactly("inner/b=new");
+        assertThat(outcomes(disk)).containsExactly("inner/b=new");
     }
 
     @Test
-    void aLyingSyncMakesNothingDurable() throws IOException {
+    void lyingSyncPersistsNothing() throws IOException {
         boolean[] lying = {true};
         FaultyDisk disk = new FaultyDisk(new MemoryDisk(), call -> lying[0] ? new Fault.Lie() : Fault.NONE);
         try (DiskFile file = disk.open(A, Open.CREATE_NEW)) {
             file.write(text("x"), 0);
             file.sync();
             disk.syncDirectory(ROOT);
-            assertThat(remainders(disk)).containsExactlyInAnyOrder(NOTHING, "a=", "a=\0", "a=x");
+            assertThat(outcomes(disk)).containsExactlyInAnyOrder(NOTHING, "a=", "a=\0", "a=x");
             lying[0] = false;
             file.sync();
             disk.syncDirectory(ROOT);
-            assertThat(remainders(disk)).containsExactly("a=x");
+            assertThat(outcomes(disk)).containsExactly("a=x");
         }
     }
 
     @Test
-    void whatASyncFailedOverIsNeverSureAgain() throws IOException {
+    void dataIsNeverDurableAfterFailedSync() throws IOException {
         boolean[] failing = {false};
         FaultyDisk disk = new FaultyDisk(new MemoryDisk(), call -> failing[0] && call.kind() == Kind.SYNC
                 ? new Fault.Fail(new DeviceErrorException(call.path(), "sync"), 0) : Fault.NONE);
@@ -278,25 +278,25 @@ class PowerLossTest {
             file.write(text("3"), 2);
             file.sync(); // Reports success.
         }
-        assertThat(remainders(disk)).containsExactlyInAnyOrder("a=1\0" + "3", "a=123");
+        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=1\0" + "3", "a=123");
         assertThat(render(disk.afterProcessDeath())).isEqualTo("a=123");
     }
 
     @Test
-    void powerMayFailInTheNextRunToo() throws IOException {
-        FaultyDisk disk = holding(A, "");
+    void supportsPowerLossAfterRestart() throws IOException {
+        FaultyDisk disk = diskWith(A, "");
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             file.write(text("1"), 0);
         }
         FaultyDisk next = new FaultyDisk(disk.afterProcessDeath(), FaultPlan.NONE);
-        assertThat(remainders(next)).containsExactly("a=1"); // The initial content is durable.
+        assertThat(outcomes(next)).containsExactly("a=1"); // The initial content is durable.
     }
 
     @Test
-    void equalSeedsGiveEqualRemains() throws IOException {
+    void sameSeedGivesSameOutcome() throws IOException {
         Set<String> seen = new TreeSet<>();
         for (int i = 0; i < 50; i++) {
-            FaultyDisk disk = holding(A, "durable");
+            FaultyDisk disk = diskWith(A, "durable");
             play(disk, new Seed(i).random(), 30);
             String first = render(disk.afterPowerLoss(PowerLossChoices.random(new Seed(i).random())));
             assertThat(render(disk.afterPowerLoss(PowerLossChoices.random(new Seed(i).random())))).isEqualTo(first);
@@ -314,14 +314,14 @@ class PowerLossTest {
         Seed seed = Seed.announced("PowerLossTest.eachByteComesFromSomewhere");
         for (int run = 0; run < 300; run++) {
             SplittableRandom random = seed.derive(run).random();
-            FaultyDisk disk = holding(A, "");
+            FaultyDisk disk = diskWith(A, "");
             List<Set<Integer>> legal = play(disk, random, 40);
             for (int i = 0; i < 20; i++) {
                 byte[] content = disk.afterPowerLoss(PowerLossChoices.random(random)).snapshot().get(A);
                 for (int at = 0; at < content.length; at++) {
                     assertThat(legal.get(at)).as("byte %d in run %d of seed %s", at, run, seed).contains((int) content[at]);
                 }
-                for (int at = content.length; at < PLACES; at++) {
+                for (int at = content.length; at < POSITIONS; at++) {
                     assertThat(legal.get(at)).as("missing byte %d in run %d of seed %s", at, run, seed).contains(ABSENT);
                 }
             }
@@ -335,7 +335,7 @@ class PowerLossTest {
      */
     private static List<Set<Integer>> play(FaultyDisk disk, SplittableRandom random, int calls) throws IOException {
         List<Set<Integer>> legal = new ArrayList<>();
-        for (int at = 0; at < PLACES; at++) legal.add(new TreeSet<>(Set.of(ABSENT)));
+        for (int at = 0; at < POSITIONS; at++) legal.add(new TreeSet<>(Set.of(ABSENT)));
         try (DiskFile file = disk.open(A, Open.READ_WRITE)) {
             if (file.size() > 0) file.truncate(0);
             file.sync();
@@ -345,7 +345,7 @@ class PowerLossTest {
                 switch (random.nextInt(8)) {
                     case 0 -> {
                         file.sync();
-                        for (int at = 0; at < PLACES; at++) {
+                        for (int at = 0; at < POSITIONS; at++) {
                             legal.set(at, new TreeSet<>(Set.of(at < now.length ? (int) now[at] : ABSENT)));
                         }
                     }
@@ -353,8 +353,8 @@ class PowerLossTest {
                         int size = random.nextInt(now.length + 1);
                         file.truncate(size);
                         now = Arrays.copyOf(now, size);
-                        for (int at = size; at < PLACES; at++) legal.get(at).add(ABSENT);
-                        mayBeGap.set(size, PLACES);
+                        for (int at = size; at < POSITIONS; at++) legal.get(at).add(ABSENT);
+                        mayBeGap.set(size, POSITIONS);
                     }
                     default -> {
                         int offset = random.nextInt(80);
@@ -376,7 +376,7 @@ class PowerLossTest {
         return legal;
     }
 
-    private static FaultyDisk holding(Object... pathsAndContents) throws IOException {
+    private static FaultyDisk diskWith(Object... pathsAndContents) throws IOException {
         MemoryDisk memory = new MemoryDisk();
         for (int i = 0; i < pathsAndContents.length; i += 2) {
             try (DiskFile file = memory.open((Path) pathsAndContents[i], Open.CREATE_NEW)) {
@@ -386,7 +386,7 @@ class PowerLossTest {
         return new FaultyDisk(memory, FaultPlan.NONE);
     }
 
-    private static Set<String> remainders(FaultyDisk disk) {
+    private static Set<String> outcomes(FaultyDisk disk) {
         Set<String> found = new TreeSet<>();
         PowerLossEnumerator losses = new PowerLossEnumerator();
         do {

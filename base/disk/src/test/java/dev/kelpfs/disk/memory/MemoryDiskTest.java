@@ -51,7 +51,7 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void whatIsReservedNobodyElseCanTake() throws IOException {
+    void reservedSpaceIsExclusive() throws IOException {
         MemoryDisk small = new MemoryDisk(InstantSource.fixed(Instant.EPOCH), 10);
         try (DiskFile file = small.open(FILE, Open.CREATE); DiskFile other = small.open(OTHER, Open.CREATE)) {
             file.write(text("ab"), 0);
@@ -79,7 +79,7 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void timesComeFromTheClock() throws IOException {
+    void takesTimestampsFromClock() throws IOException {
         Instant[] now = {Instant.ofEpochSecond(1000)};
         MemoryDisk timed = new MemoryDisk(() -> now[0], 100);
         try (DiskFile file = timed.open(FILE, Open.CREATE)) {
@@ -94,7 +94,7 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void showsAllThatIsOnIt() throws IOException {
+    void snapshotListsAllContent() throws IOException {
         MemoryDisk own = new MemoryDisk();
         own.createDirectories(Path.of("/a/b"));
         try (DiskFile file = own.open(Path.of("/a/b/../b/file"), Open.CREATE)) {
@@ -105,7 +105,7 @@ class MemoryDiskTest extends DiskContract {
     }
 
     @Test
-    void leavesTheContentsAloneThatItWasMadeOf() throws IOException {
+    void doesNotModifyInitialContent() throws IOException {
         Map<Path, byte[]> given = Map.of(FILE, bytes("content"), OTHER, bytes("other"));
         MemoryDisk own = MemoryDisk.of(InstantSource.fixed(Instant.EPOCH), 20, Set.of(Path.of("/a")), given);
         assertThat(own.directories()).containsExactly(Path.of("/a"));

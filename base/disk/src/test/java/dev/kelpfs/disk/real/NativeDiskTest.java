@@ -29,14 +29,14 @@ class NativeDiskTest extends RealDiskContract {
     }
 
     @BeforeEach
-    void needNativeCalls() {
+    void requireNativeCalls() {
         boolean linux = System.getProperty("os.name").equals("Linux");
         assertThat(RealDisk.create().usesNativeCalls()).isEqualTo(linux);
         assumeTrue(linux, "the native calls require Linux");
     }
 
     @Test
-    void theKernelMovesBytes() throws IOException {
+    void transfersWithSendfile() throws IOException {
         byte[] content = new Seed(11).bytes(3 * PAGE_BYTES + 5);
         Files.write(root.resolve("file"), content);
         Path target = Files.createFile(root.resolve("target"));
@@ -58,7 +58,7 @@ class NativeDiskTest extends RealDiskContract {
     }
 
     @Test
-    void readNowGivesWhatIsInMemory() throws IOException {
+    void readNowReturnsCachedData() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
                 "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
@@ -77,7 +77,7 @@ class NativeDiskTest extends RealDiskContract {
     }
 
     @Test
-    void readNowOfWhatIsNotInMemoryAnswersRightBytesOrNone() throws IOException {
+    void uncachedReadNowReturnsDataOrWouldBlock() throws IOException {
         byte[] content = new Seed(8).bytes(1 << 20);
         Path path = root.resolve("file");
         int blocked = 0;
@@ -106,16 +106,16 @@ class NativeDiskTest extends RealDiskContract {
 
     /** If one file system rejects non-blocking reads, they must still be attempted on others. */
     @Test
-    void readNowIsLearntByFileSystem() throws IOException {
+    void tracksReadNowSupportPerFileSystem() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
                 "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
-        Path without = Path.of("/proc/self/status"); // Generated on each read.
-        assumeTrue(Files.isReadable(without), "needs " + without);
+        Path procFile = Path.of("/proc/self/status"); // Generated on each read.
+        assumeTrue(Files.isReadable(procFile), "needs " + procFile);
         store("file", "content");
-        try (DiskFile refusing = disk.open(without, Open.READ); DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
+        try (DiskFile unsupported = disk.open(procFile, Open.READ); DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             for (int i = 0; i < 2; i++) {
-                assertThat(refusing.readNow(buffer(10, true), 0)).isIn(DiskFile.WOULD_BLOCK, 10);
+                assertThat(unsupported.readNow(buffer(10, true), 0)).isIn(DiskFile.WOULD_BLOCK, 10);
                 assertThat(file.readNow(buffer(7, true), 0)).isEqualTo(7);
             }
         }

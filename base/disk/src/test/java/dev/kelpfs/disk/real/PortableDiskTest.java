@@ -15,7 +15,7 @@ class PortableDiskTest extends RealDiskContract {
     }
 
     @Test
-    void neverPromisesToReadWithoutWaiting() throws IOException {
+    void readNowAlwaysWouldBlock() throws IOException {
         assertThat(RealDisk.portable().usesNativeCalls()).isFalse();
         store("file", "content");
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {

@@ -48,7 +48,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void filesOfTheDiskAreForItsUserOnly() throws IOException {
+    void createsOwnerOnlyFiles() throws IOException {
         store("file", "content");
         disk.lock(root.resolve("lock"), "me").close();
         for (String name : List.of("file", "lock")) {
@@ -62,7 +62,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void relativePathsAndOtherAlphabetsLeadToTheSameFile() throws IOException {
+    void supportsRelativeAndNonAsciiPaths() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(root);
         store("file", "content");
         try (DiskFile file = disk.open(relative.resolve("file"), Open.READ)) {
@@ -75,7 +75,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void interruptsDisturbNoCallAndCloseNothing() throws IOException {
+    void interruptDoesNotFailCallsOrCloseFile() throws IOException {
         try (DiskFile file = disk.open(root.resolve("file"), Open.CREATE)) {
             Thread.currentThread().interrupt();
             file.write(text("content"), 0);
@@ -95,7 +95,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void interruptsOfReadersLeaveTheFileToOthers() throws Exception {
+    void interruptedReaderDoesNotAffectOthers() throws Exception {
         byte[] content = new byte[1 << 16];
         Arrays.fill(content, (byte) 'x');
         Files.write(root.resolve("file"), content);
@@ -125,7 +125,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void noDescriptorIsLeftBehind() throws IOException {
+    void leaksNoDescriptors() throws IOException {
         assumeTrue(Files.isDirectory(DESCRIPTORS), "counting open files requires " + DESCRIPTORS);
         store("file", "content");
         disk.createDirectories(root.resolve("directory"));
@@ -157,7 +157,7 @@ abstract class RealDiskContract extends DiskContract {
      * closed file must never reach the new one.
      */
     @Test
-    void aClosedFileNeverReachesAnotherOne() throws Exception {
+    void closedFileNeverUsesRecycledDescriptor() throws Exception {
         Files.writeString(root.resolve("mine"), "a".repeat(64));
         Files.writeString(root.resolve("foreign"), "b".repeat(64));
         for (int round = 0; round < 300; round++) {
@@ -189,23 +189,23 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void aLockIsSeenByOtherProcesses() throws Exception {
+    void lockExcludesOtherProcesses() throws Exception {
         Path lock = root.resolve("lock");
         try (DiskLock held = disk.lock(lock, "this process")) {
             // A rejected attempt must not release the lock.
             assertThatThrownBy(() -> disk.lock(lock, "second")).isInstanceOf(LockHeldException.class);
-            try (ManagedProcess second = taker(lock)) {
+            try (ManagedProcess second = startLockHolder(lock)) {
                 second.awaitLine(Pattern.compile("held by this process"), LIMIT);
-                assertThat(second.awaitExit(LIMIT)).isEqualTo(LockTaker.REFUSED);
+                assertThat(second.awaitExit(LIMIT)).isEqualTo(LockHolderProcess.EXIT_LOCK_HELD);
             }
             assertThat(held).isNotNull();
         }
-        try (ManagedProcess holder = taker(lock)) {
+        try (ManagedProcess holder = startLockHolder(lock)) {
             holder.awaitLine(Pattern.compile("locked"), LIMIT);
             String text = "taker " + holder.pid();
             for (int i = 0; i < 2; i++) {
                 assertThatThrownBy(() -> disk.lock(lock, "us")).isInstanceOfSatisfying(
-                        LockHeldException.class, refused -> assertThat(refused.holder()).isEqualTo(text));
+                        LockHeldException.class, rejected -> assertThat(rejected.holder()).isEqualTo(text));
             }
             assertThat(content("lock")).isEqualTo(text + "\n");
             holder.kill();
@@ -213,15 +213,15 @@ abstract class RealDiskContract extends DiskContract {
         disk.lock(lock, "after its death").close();
     }
 
-    private ManagedProcess taker(Path lock) {
+    private ManagedProcess startLockHolder(Path lock) {
         return ManagedProcess.start(ProcessPlan.of("taker", root, List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-Xshare:auto", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), LockTaker.class.getName(), lock.toString())));
+                "-cp", System.getProperty("java.class.path"), LockHolderProcess.class.getName(), lock.toString())));
     }
 
     @Test
-    void aLockIsOneByWhateverLinkItIsReached() throws IOException {
+    void lockAppliesThroughLinks() throws IOException {
         try (DiskLock held = disk.lock(root.resolve("lock"), "holder")) {
             Files.createSymbolicLink(root.resolve("link"), root.resolve("lock"));
             disk.createDirectories(root.resolve("inner"));
@@ -248,7 +248,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void aFullDeviceIsTold() throws IOException {
+    void reportsFullDevice() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/full")), "needs /dev/full");
         try (DiskFile full = disk.open(Path.of("/dev/full"), Open.READ_WRITE)) {
             for (boolean direct : List.of(true, false)) {
@@ -259,7 +259,7 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void aFailingDeviceIsTold() throws IOException {
+    void reportsDeviceError() throws IOException {
         Path unmapped = Path.of("/proc/self/mem"); // Reading page 0 fails.
         assumeTrue(Files.isReadable(unmapped), "needs " + unmapped);
         try (DiskFile file = disk.open(unmapped, Open.READ)) {
@@ -269,10 +269,10 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     @Test
-    void aFileInTheMiddleOfAPathIsToldByName() throws IOException {
+    void reportsPathWhenParentIsFile() throws IOException {
         store("file", "content");
-        for (Open how : Open.values()) {
-            assertThatThrownBy(() -> disk.open(root.resolve("file/below"), how))
+        for (Open mode : Open.values()) {
+            assertThatThrownBy(() -> disk.open(root.resolve("file/below"), mode))
                     .isInstanceOf(IOException.class).isNotInstanceOf(NoSuchFileException.class)
                     .hasMessageContaining("file/below");
         }

@@ -23,7 +23,7 @@ final class BufferedExchange extends PeerExchange {
     }
 
     @Override
-    void begun(PeerConnection connection) {
+    void started(PeerConnection connection) {
         status = 0;
         body = new byte[0];
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /** The peers of one event loop. Confined to that loop, except for the constructor and {@link #run}. */
 final class EventLoopPeers {
-    private static final int TIDY_MILLIS = 250;
+    private static final int IDLE_CHECK_INTERVAL_MILLIS = 250;
 
     private final EventLoop loop;
     private final HttpRuntime runtime;
@@ -86,7 +86,7 @@ final class EventLoopPeers {
 
     private void scheduleIdleCheck() {
         idleCheckScheduled = true;
-        loop.schedule(this::checkIdle, TIDY_MILLIS, TimeUnit.MILLISECONDS);
+        loop.schedule(this::checkIdle, IDLE_CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void checkIdle() {

@@ -22,7 +22,7 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
     private final String protocol;
     private final PeerMessageChannel messageChannel;
     private final PeerMessages peerMessages;
-    private boolean agreed;
+    private boolean accepted;
     private boolean ended;
 
     /**
@@ -42,35 +42,35 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), "OPTIONS / HTTP/1.1\r\nHost: " + peer
                 + "\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n\r\n"));
         // The connection may have been closed before this handler was added.
-        if (!channel.isActive()) ends();
+        if (!channel.isActive()) onClosed();
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof HttpResponse head) {
-            agreed = head.decoderResult().isSuccess() && head.status().code() == SWITCHING
+            accepted = head.decoderResult().isSuccess() && head.status().code() == SWITCHING
                     && protocol.equals(head.headers().get(HttpHeaderNames.UPGRADE));
         }
         boolean last = message instanceof LastHttpContent;
         ReferenceCountUtil.release(message);
         // A 101 only takes effect once the decoder has read all of it.
-        if (ended || (agreed && !last)) return;
+        if (ended || (accepted && !last)) return;
         ended = true;
-        if (agreed) {
+        if (accepted) {
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addLast(messageChannel);
             pipeline.remove(this);
             pipeline.remove(HttpResponseDecoder.class);
             peerMessages.opened(messageChannel);
         } else {
-            peerMessages.refused();
+            peerMessages.declined();
             context.close();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        ends();
+        onClosed();
     }
 
     @Override
@@ -78,7 +78,7 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
         context.close();
     }
 
-    private void ends() {
+    private void onClosed() {
         if (ended) return;
         ended = true;
         peerMessages.unreachable();

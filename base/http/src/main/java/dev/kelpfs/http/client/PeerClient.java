@@ -26,7 +26,7 @@ public final class PeerClient implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
 
     private final List<EventLoopPeers> loops = new ArrayList<>();
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger nextLoop = new AtomicInteger();
     private final PeerHttpSettings outgoing;
 
     /**
@@ -99,7 +99,7 @@ public final class PeerClient implements AutoCloseable {
         for (EventLoopPeers loop : loops) {
             if (loop.isCurrent()) return loop;
         }
-        return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
+        return loops.get(Math.floorMod(nextLoop.getAndIncrement(), loops.size()));
     }
 
     /**

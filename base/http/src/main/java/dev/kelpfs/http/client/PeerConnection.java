@@ -28,7 +28,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     /**
      * Maximum body bytes per write. TLS encrypts a whole write at once and holds it in memory until the peer reads it.
      */
-    private static final int WRITTEN_BYTES = 256 << 10;
+    private static final int MAX_WRITE_BYTES = 256 << 10;
 
     private final PeerPool pool;
     private final Channel channel;
@@ -40,18 +40,18 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private int nextByte;
     /** Completes when the part of the request written so far has been sent. */
     private @Nullable ChannelFuture sent;
-    private boolean answering;
+    private boolean responding;
     private boolean skipping;
     private boolean keepAlive;
     private int exchanges;
-    private long movedAtNanos;
+    private long lastProgressNanos;
     private long pendingBytes;
 
     PeerConnection(PeerPool pool, Channel channel, Ticker ticker) {
         this.pool = pool;
         this.channel = channel;
         this.ticker = ticker;
-        this.movedAtNanos = ticker.nanos();
+        this.lastProgressNanos = ticker.nanos();
     }
 
     /** Called when the connection is ready for use. */
@@ -72,25 +72,25 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     void begin(PeerExchange next) {
         exchange = next;
-        answering = false;
+        responding = false;
         exchanges++;
-        movedAtNanos = ticker.nanos();
-        next.begun(this);
+        lastProgressNanos = ticker.nanos();
+        next.started(this);
         PeerRequest request = next.request();
         channel.write(RequestHead.of(request, channel.alloc()));
         nextPiece = 0;
         nextByte = 0;
-        writeOn(request.body());
+        writeBody(request.body());
     }
 
     /** Writes as much of the body as the connection currently accepts, which is all of it for a small body. */
-    private void writeOn(List<ByteBuf> body) {
+    private void writeBody(List<ByteBuf> body) {
         ChannelFuture last = null;
-        for (int room = WRITTEN_BYTES; room > 0 && nextPiece < body.size() && channel.isWritable(); ) {
+        for (int budget = MAX_WRITE_BYTES; budget > 0 && nextPiece < body.size() && channel.isWritable(); ) {
             ByteBuf piece = body.get(nextPiece);
-            int bytes = Math.min(room, piece.readableBytes() - nextByte);
+            int bytes = Math.min(budget, piece.readableBytes() - nextByte);
             last = channel.write(piece.retainedSlice(piece.readerIndex() + nextByte, bytes));
-            room -= bytes;
+            budget -= bytes;
             nextByte += bytes;
             if (nextByte == piece.readableBytes()) {
                 nextPiece++;
@@ -113,8 +113,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private void continueWriting() {
         PeerExchange running = exchange;
         if (running == null || !hasMore() || !channel.isWritable()) return;
-        movedAtNanos = ticker.nanos();
-        writeOn(running.request().body());
+        lastProgressNanos = ticker.nanos();
+        writeBody(running.request().body());
     }
 
     private boolean hasMore() {
@@ -126,9 +126,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Resumes reading once the exchange's reader has buffer space again. */
-    void readingFor(PeerExchange reader) {
+    void resumeReading(PeerExchange reader) {
         if (exchange != reader) return;
-        movedAtNanos = ticker.nanos();
+        lastProgressNanos = ticker.nanos();
         reading(true);
     }
 
@@ -138,18 +138,18 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Checks the timeouts, failing a stalled exchange or closing an idle connection. */
-    void checkTimeouts(Duration idleLife) {
+    void checkTimeouts(Duration idleTimeout) {
         PeerExchange running = exchange;
         if (running == null) {
-            if (ticker.since(movedAtNanos).compareTo(idleLife) > 0) channel.close();
+            if (ticker.since(lastProgressNanos).compareTo(idleTimeout) > 0) channel.close();
             return;
         }
         long pending = pending();
-        if (pending < pendingBytes || running.isReaderBehind()) movedAtNanos = ticker.nanos();
+        if (pending < pendingBytes || running.isReaderBehind()) lastProgressNanos = ticker.nanos();
         pendingBytes = pending;
         Duration timeout = running.request().timeout();
-        if (ticker.since(movedAtNanos).compareTo(timeout) > 0) {
-            String what = pending > 0 ? "accepted no data" : answering ? "stopped sending its response" : "did not respond";
+        if (ticker.since(lastProgressNanos).compareTo(timeout) > 0) {
+            String what = pending > 0 ? "accepted no data" : responding ? "stopped sending its response" : "did not respond";
             fail(PeerFailure.TIMEOUT, what + " for " + timeout.toMillis() / 1e3 + " s");
         }
     }
@@ -169,7 +169,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             else channel.close();
             return;
         }
-        movedAtNanos = ticker.nanos();
+        lastProgressNanos = ticker.nanos();
         if (part instanceof HttpResponse head) responseStarted(running, head);
         if (!(part instanceof HttpContent content)) return;
         boolean last = content instanceof LastHttpContent;
@@ -178,15 +178,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             if (last) skipping = false;
             return;
         }
-        String refusal = running.content(content.content());
-        if (!refusal.isEmpty()) fail(PeerFailure.BROKEN, refusal);
+        String error = running.content(content.content());
+        if (!error.isEmpty()) fail(PeerFailure.BROKEN, error);
         else if (last) finish(true);
     }
 
     private void responseStarted(PeerExchange running, HttpResponse head) {
         skipping = head.status().codeClass() == HttpStatusClass.INFORMATIONAL;
         if (skipping) return;
-        answering = true;
+        responding = true;
         keepAlive = HttpUtil.isKeepAlive(head);
         running.head(head);
     }
@@ -194,21 +194,21 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         PeerExchange running = exchange;
-        if (running != null && !answering && exchanges > 1 && running.takeRepeat()) {
+        if (running != null && !responding && exchanges > 1 && running.claimRetry()) {
             // The peer closed the reused connection before it saw this request.
             exchange = null;
             pool.connectionClosed(this);
             pool.startOnNew(running);
             return;
         }
-        if (running != null) fail(PeerFailure.BROKEN, "closed the connection " + (answering ? "in the middle of its response" : "without responding"));
+        if (running != null) fail(PeerFailure.BROKEN, "closed the connection " + (responding ? "in the middle of its response" : "without responding"));
         pool.connectionClosed(this);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // Other failures, such as a reset, are handled by channelInactive, which follows.
-        Throwable known = cause.getCause() instanceof SSLException refusal ? refusal : cause;
+        Throwable known = cause.getCause() instanceof SSLException error ? error : cause;
         if (exchange != null && (known != cause || !(cause instanceof IOException))) fail(PeerFailure.BROKEN, "failed: " + known);
         channel.close();
     }

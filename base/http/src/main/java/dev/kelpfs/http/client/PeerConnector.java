@@ -62,17 +62,17 @@ final class PeerConnector {
      * Connects, then invokes one of the two callbacks on the loop. The connection decodes HTTP responses; the caller
      * adds a handler for them.
      */
-    void connect(Consumer<Channel> made, BiConsumer<PeerFailure, String> refused) {
+    void connect(Consumer<Channel> onConnected, BiConsumer<PeerFailure, String> onFailure) {
         int colon = peer.lastIndexOf(':');
         int port = colon < 1 ? 0 : port(peer.substring(colon + 1));
         if (port < 1) {
-            refused.accept(PeerFailure.REFUSED, "\"" + peer + "\" is not a valid host:port");
+            onFailure.accept(PeerFailure.REFUSED, "\"" + peer + "\" is not a valid host:port");
             return;
         }
         String host = peer.substring(0, colon);
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         if (literal != null) {
-            connect(List.of(new InetSocketAddress(address(literal), port)), 0, made, refused);
+            connect(List.of(new InetSocketAddress(address(literal), port)), 0, onConnected, onFailure);
             return;
         }
         Thread.ofVirtual().name("kelp-peer-name").start(() -> {
@@ -86,8 +86,8 @@ final class PeerConnector {
             String reason = failure;
             try {
                 loop.execute(() -> {
-                    if (found.isEmpty()) refused.accept(PeerFailure.REFUSED, reason);
-                    else connect(found, 0, made, refused);
+                    if (found.isEmpty()) onFailure.accept(PeerFailure.REFUSED, reason);
+                    else connect(found, 0, onConnected, onFailure);
                 });
             } catch (RejectedExecutionException stopping) {
                 // The event loop has terminated, so no caller is waiting.
@@ -95,19 +95,19 @@ final class PeerConnector {
         });
     }
 
-    private void connect(List<InetSocketAddress> addresses, int index, Consumer<Channel> made,
-            BiConsumer<PeerFailure, String> refused) {
+    private void connect(List<InetSocketAddress> addresses, int index, Consumer<Channel> onConnected,
+            BiConsumer<PeerFailure, String> onFailure) {
         ChannelFuture attempt = bootstrap().connect(addresses.get(index));
         attempt.addListener(done -> {
             if (done.isSuccess()) {
-                if (tls.isEmpty()) made.accept(attempt.channel());
-                else PeerHandshake.await(attempt.channel(), peer, made, refused);
+                if (tls.isEmpty()) onConnected.accept(attempt.channel());
+                else PeerHandshake.await(attempt.channel(), peer, onConnected, onFailure);
             } else if (index + 1 < addresses.size()) {
-                connect(addresses, index + 1, made, refused);
+                connect(addresses, index + 1, onConnected, onFailure);
             } else if (done.cause() instanceof ConnectTimeoutException) {
-                refused.accept(PeerFailure.TIMEOUT, "connecting to " + peer + " timed out after " + CONNECT_MILLIS / 1e3 + " s");
+                onFailure.accept(PeerFailure.TIMEOUT, "connecting to " + peer + " timed out after " + CONNECT_MILLIS / 1e3 + " s");
             } else {
-                refused.accept(PeerFailure.REFUSED, peer + " is unreachable: " + done.cause().getMessage());
+                onFailure.accept(PeerFailure.REFUSED, peer + " is unreachable: " + done.cause().getMessage());
             }
         });
     }
@@ -135,7 +135,7 @@ final class PeerConnector {
         try {
             int port = Integer.parseInt(digits);
             return port > MAX_PORT ? 0 : port;
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             return 0;
         }
     }

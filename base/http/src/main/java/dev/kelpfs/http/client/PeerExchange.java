@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpResponse;
 abstract class PeerExchange {
     private final PeerRequest request;
     /** Set after a first attempt on a connection that turned out to be closed. */
-    private boolean repeated;
+    private boolean retried;
 
     PeerExchange(PeerRequest request) {
         this.request = request;
@@ -22,13 +22,13 @@ abstract class PeerExchange {
     }
 
     /** Claims the single allowed retry; returns true only on the first call. */
-    final boolean takeRepeat() {
-        boolean first = !repeated;
-        repeated = true;
+    final boolean claimRetry() {
+        boolean first = !retried;
+        retried = true;
         return first;
     }
 
-    abstract void begun(PeerConnection connection);
+    abstract void started(PeerConnection connection);
 
     abstract void head(HttpResponse head);
 

@@ -31,16 +31,16 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
     }
 
     /** Invokes one of the two callbacks on the loop when the handshake completes. */
-    static void await(Channel channel, String peer, Consumer<Channel> made, BiConsumer<PeerFailure, String> refused) {
-        PeerHandshake silence = new PeerHandshake();
-        channel.pipeline().addLast(silence);
+    static void await(Channel channel, String peer, Consumer<Channel> onConnected, BiConsumer<PeerFailure, String> onFailure) {
+        PeerHandshake errorHandler = new PeerHandshake();
+        channel.pipeline().addLast(errorHandler);
         channel.pipeline().get(SslHandler.class).handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
-                channel.pipeline().remove(silence);
-                made.accept(channel);
+                channel.pipeline().remove(errorHandler);
+                onConnected.accept(channel);
             } else {
                 channel.close();
-                refused.accept(PeerFailure.REFUSED, "TLS handshake with " + peer + " failed: " + done.cause().getMessage());
+                onFailure.accept(PeerFailure.REFUSED, "TLS handshake with " + peer + " failed: " + done.cause().getMessage());
             }
         });
     }

@@ -12,17 +12,17 @@ import java.util.function.Consumer;
 
 /** The client side of a message connection. Confined to its event loop. */
 final class PeerMessageChannel extends MessageChannel {
-    private static final int MAX_UNANSWERED = 1024;
+    private static final int MAX_PENDING = 1024;
 
     private final String peer;
     private final Ticker ticker;
     private final Runnable onClosed;
-    private final IntObjectMap<Waiting> unanswered = new IntObjectHashMap<>();
+    private final IntObjectMap<PendingMessage> pending = new IntObjectHashMap<>();
     private int lastId;
     private long usedAtNanos;
     private boolean stalled;
 
-    private record Waiting(PeerResponseCallback then, long sinceNanos, Duration timeout) {}
+    private record PendingMessage(PeerResponseCallback then, long sinceNanos, Duration timeout) {}
 
     /**
      * Creates the channel.
@@ -42,37 +42,37 @@ final class PeerMessageChannel extends MessageChannel {
      * @return whether it was sent
      */
     boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
-        if (stalled || unanswered.size() >= MAX_UNANSWERED || !channel().isActive() || !channel().isWritable()) return false;
+        if (stalled || pending.size() >= MAX_PENDING || !channel().isActive() || !channel().isWritable()) return false;
         int id = ++lastId;
         send(id, message);
         usedAtNanos = ticker.nanos();
-        unanswered.put(id, new Waiting(then, usedAtNanos, timeout));
+        pending.put(id, new PendingMessage(then, usedAtNanos, timeout));
         return true;
     }
 
     @Override
     protected void received(int id, ByteBuf content) {
-        Waiting waiting = unanswered.remove(id);
+        PendingMessage waiting = pending.remove(id);
         // Responses that arrive after the timeout are dropped.
         if (waiting != null) waiting.then.responded(content);
     }
 
     /** Checks the timeouts, failing overdue messages or closing an idle connection. */
-    void checkTimeouts(Duration idleLife) {
-        if (unanswered.isEmpty()) {
-            if (stalled || ticker.since(usedAtNanos).compareTo(idleLife) > 0) channel().close();
+    void checkTimeouts(Duration idleTimeout) {
+        if (pending.isEmpty()) {
+            if (stalled || ticker.since(usedAtNanos).compareTo(idleTimeout) > 0) channel().close();
             return;
         }
-        List<Waiting> late = new ArrayList<>();
-        unanswered.entrySet().removeIf(entry -> {
-            Waiting waiting = entry.getValue();
-            boolean over = ticker.since(waiting.sinceNanos).compareTo(waiting.timeout) > 0;
-            if (over) late.add(waiting);
-            return over;
+        List<PendingMessage> late = new ArrayList<>();
+        pending.entrySet().removeIf(entry -> {
+            PendingMessage waiting = entry.getValue();
+            boolean expired = ticker.since(waiting.sinceNanos).compareTo(waiting.timeout) > 0;
+            if (expired) late.add(waiting);
+            return expired;
         });
         // Later messages may still complete in time, but no new ones are accepted.
         if (!late.isEmpty()) stalled = true;
-        for (Waiting waiting : late) {
+        for (PendingMessage waiting : late) {
             waiting.then.failed(PeerFailure.TIMEOUT,
                     peer + " did not respond within " + waiting.timeout.toMillis() / 1e3 + " s");
         }
@@ -85,8 +85,8 @@ final class PeerMessageChannel extends MessageChannel {
     @Override
     protected void closed() {
         onClosed.run();
-        List<Waiting> left = new ArrayList<>(unanswered.values());
-        unanswered.clear();
-        for (Waiting waiting : left) waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
+        List<PendingMessage> left = new ArrayList<>(pending.values());
+        pending.clear();
+        for (PendingMessage waiting : left) waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
     }
 }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * messages is probed again after a minute, in case it has been replaced by one that does. Confined to the event loop.
  */
 final class PeerMessages {
-    private static final Duration NEXT_TRY = Duration.ofSeconds(1);
-    private static final Duration NEXT_QUESTION = Duration.ofMinutes(1);
-    private static final Duration OPENING_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration PROBE_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(5);
     /** Idle timeout for connections; shorter than any server's idle timeout. */
-    private static final Duration IDLE_LIFE = Duration.ofSeconds(20);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(20);
     /** Bounds the bytes of messages that queue up while the peer is not reading. */
     private static final WriteBufferWaterMark UNSENT_BYTES = new WriteBufferWaterMark(512 << 10, 1 << 20);
 
@@ -30,7 +30,7 @@ final class PeerMessages {
     private boolean opening;
     private boolean closed;
     /** Start time and duration of the backoff before the next connection attempt. */
-    private long pauseStartNanos;
+    private long backoffStartNanos;
     private Duration retryDelay = Duration.ZERO;
 
     PeerMessages(PeerConnector connector, String peer, String protocol) {
@@ -47,14 +47,14 @@ final class PeerMessages {
      */
     boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
         if (messageChannel != null) return messageChannel.sendMessage(message, timeout, then);
-        boolean due = retryDelay.isZero() || ticker.since(pauseStartNanos).compareTo(retryDelay) > 0;
+        boolean due = retryDelay.isZero() || ticker.since(backoffStartNanos).compareTo(retryDelay) > 0;
         if (!opening && !closed && due) open();
         return false;
     }
 
     private void open() {
         opening = true;
-        pauseStartNanos = ticker.nanos();
+        backoffStartNanos = ticker.nanos();
         connector.connect(channel -> {
             upgrading = channel;
             channel.config().setWriteBufferWaterMark(UNSENT_BYTES);
@@ -69,25 +69,25 @@ final class PeerMessages {
     }
 
     /** Called when the peer declines the upgrade to messages. */
-    void refused() {
-        ended(NEXT_QUESTION);
+    void declined() {
+        ended(PROBE_INTERVAL);
     }
 
     /** Called when the peer did not respond. */
     void unreachable() {
-        ended(NEXT_TRY);
+        ended(RECONNECT_BACKOFF);
     }
 
-    private void ended(Duration pause) {
+    private void ended(Duration backoff) {
         opening = false;
         upgrading = null;
-        retryDelay = pause;
-        pauseStartNanos = ticker.nanos();
+        retryDelay = backoff;
+        backoffStartNanos = ticker.nanos();
     }
 
     private void onClosed() {
         messageChannel = null;
-        ended(NEXT_TRY);
+        ended(RECONNECT_BACKOFF);
     }
 
     /**
@@ -96,9 +96,9 @@ final class PeerMessages {
      * @return whether there is still a connection to check
      */
     boolean checkIdle() {
-        if (messageChannel != null) messageChannel.checkTimeouts(IDLE_LIFE);
-        if (upgrading != null && ticker.since(pauseStartNanos).compareTo(OPENING_TIMEOUT) > 0) upgrading.close();
-        return messageChannel != null || opening || ticker.since(pauseStartNanos).compareTo(retryDelay) <= 0;
+        if (messageChannel != null) messageChannel.checkTimeouts(IDLE_TIMEOUT);
+        if (upgrading != null && ticker.since(backoffStartNanos).compareTo(UPGRADE_TIMEOUT) > 0) upgrading.close();
+        return messageChannel != null || opening || ticker.since(backoffStartNanos).compareTo(retryDelay) <= 0;
     }
 
     void close() {

@@ -17,12 +17,12 @@ final class PeerPool {
     private static final int MAX_CONNECTIONS = 64;
     private static final int MAX_WAITING = 1024;
     /** Idle timeout for connections; shorter than any server's idle timeout. */
-    private static final Duration IDLE_LIFE = Duration.ofSeconds(20);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(20);
 
     private final PeerConnector connector;
     private final Deque<PeerConnection> idle = new ArrayDeque<>();
     private final Set<PeerConnection> all = new LinkedHashSet<>();
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<QueuedExchange> waiting = new ArrayDeque<>();
     private int connecting;
     private boolean closed;
 
@@ -31,7 +31,7 @@ final class PeerPool {
      *
      * @param sinceNanos the time when it was queued
      */
-    private record Waiting(PeerExchange exchange, long sinceNanos) {}
+    private record QueuedExchange(PeerExchange exchange, long sinceNanos) {}
 
     PeerPool(PeerConnector connector) {
         this.connector = connector;
@@ -52,14 +52,14 @@ final class PeerPool {
             exchange.fail(PeerFailure.BUSY, exchange.request().peer() + " is backlogged: " + MAX_WAITING + " requests are queued for it");
             return;
         }
-        waiting.addLast(new Waiting(exchange, connector.ticker().nanos()));
+        waiting.addLast(new QueuedExchange(exchange, connector.ticker().nanos()));
         connectIfNeeded();
     }
 
     private void connectIfNeeded() {
         if (closed || connecting >= waiting.size() || all.size() + connecting >= MAX_CONNECTIONS) return;
         connecting++;
-        connector.connect(this::connected, this::refused);
+        connector.connect(this::connected, this::connectFailed);
     }
 
     private void connected(Channel channel) {
@@ -75,21 +75,21 @@ final class PeerPool {
      * Handles a failed connection attempt. If no connection is open, all queued exchanges fail; otherwise only the
      * oldest does.
      */
-    private void refused(PeerFailure kind, String reason) {
+    private void connectFailed(PeerFailure kind, String reason) {
         connecting--;
         if (!all.isEmpty()) {
-            Waiting first = waiting.pollFirst();
+            QueuedExchange first = waiting.pollFirst();
             if (first != null) first.exchange.fail(kind, reason);
             return;
         }
-        List<Waiting> unserved = new ArrayList<>(waiting);
+        List<QueuedExchange> unserved = new ArrayList<>(waiting);
         waiting.clear();
         unserved.forEach(one -> one.exchange.fail(kind, reason));
     }
 
     /** Called when a connection is free for the next exchange. */
     void connectionFree(PeerConnection connection) {
-        Waiting next = waiting.pollFirst();
+        QueuedExchange next = waiting.pollFirst();
         if (next != null) connection.begin(next.exchange);
         else idle.addLast(connection);
     }
@@ -107,9 +107,9 @@ final class PeerPool {
      * @return whether any connections or exchanges remain to be checked
      */
     boolean checkIdle() {
-        for (PeerConnection connection : List.copyOf(all)) connection.checkTimeouts(IDLE_LIFE);
+        for (PeerConnection connection : List.copyOf(all)) connection.checkTimeouts(IDLE_TIMEOUT);
         while (!waiting.isEmpty()) {
-            Waiting first = waiting.peekFirst();
+            QueuedExchange first = waiting.peekFirst();
             Duration timeout = first.exchange.request().timeout();
             if (connector.ticker().since(first.sinceNanos).compareTo(timeout) <= 0) break;
             waiting.removeFirst();
@@ -120,7 +120,7 @@ final class PeerPool {
 
     void close() {
         closed = true;
-        List<Waiting> left = new ArrayList<>(waiting);
+        List<QueuedExchange> left = new ArrayList<>(waiting);
         waiting.clear();
         left.forEach(one -> one.exchange.fail(PeerFailure.BROKEN, "this server is shutting down"));
         List.copyOf(all).forEach(PeerConnection::close);

@@ -27,14 +27,14 @@ public final class PeerResponse implements AutoCloseable {
     private final HttpHeaders headers;
     private final long contentLength;
     private final BodyReader body;
-    private final Runnable closing;
+    private final Runnable onClose;
 
-    PeerResponse(int status, HttpHeaders headers, long contentLength, BodyReader body, Runnable closing) {
+    PeerResponse(int status, HttpHeaders headers, long contentLength, BodyReader body, Runnable onClose) {
         this.status = status;
         this.headers = headers;
         this.contentLength = contentLength;
         this.body = body;
-        this.closing = closing;
+        this.onClose = onClose;
     }
 
     public int status() {
@@ -62,21 +62,21 @@ public final class PeerResponse implements AutoCloseable {
      * @param request the client's request; the body is dropped for HEAD
      * @param headerFilter selects the headers to forward, by name
      */
-    public Response passedOn(Request request, Predicate<CharSequence> isPassedOn) {
-        boolean isKept = false;
+    public Response relay(Request request, Predicate<CharSequence> headerFilter) {
+        boolean transferred = false;
         try {
             Response response = Response.of(status);
             for (var all = headers.iteratorCharSequence(); all.hasNext(); ) {
                 Map.Entry<CharSequence, CharSequence> header = all.next();
-                if (isPassedOn.test(header.getKey())) response.addHeader(header.getKey(), header.getValue());
+                if (headerFilter.test(header.getKey())) response.addHeader(header.getKey(), header.getValue());
             }
             boolean hasLength = contentLength != UNKNOWN_LENGTH;
             if (HttpMethod.HEAD.equals(request.method())) return hasLength ? response.headLength(contentLength) : response;
             if (contentLength == 0 || status == NO_CONTENT || status == NOT_MODIFIED) return response;
-            isKept = true;
+            transferred = true;
             return hasLength ? response.stream(contentLength, this::writeTo) : response.stream(this::writeTo);
         } finally {
-            if (!isKept) close();
+            if (!transferred) close();
         }
     }
 
@@ -92,6 +92,6 @@ public final class PeerResponse implements AutoCloseable {
 
     @Override
     public void close() {
-        closing.run();
+        onClose.run();
     }
 }

@@ -5,12 +5,12 @@ import io.netty.buffer.ByteBufAllocator;
 
 /** Encodes a request head. Control characters in values are replaced with spaces to prevent header injection. */
 final class RequestHead {
-    private static final int LIKELY_BYTES = 512;
+    private static final int INITIAL_BUFFER_BYTES = 512;
 
     private RequestHead() {}
 
     static ByteBuf of(PeerRequest request, ByteBufAllocator allocator) {
-        ByteBuf out = allocator.directBuffer(LIKELY_BYTES);
+        ByteBuf out = allocator.directBuffer(INITIAL_BUFFER_BYTES);
         write(out, request.method().name());
         out.writeByte(' ');
         write(out, request.target());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamedExchange extends PeerExchange {
     private static final int WINDOW_BYTES = 256 << 10;
 
-    private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
+    private final CompletableFuture<PeerResponse> response = new CompletableFuture<>();
     private final BodyQueue queue = new BodyQueue(WINDOW_BYTES, () -> { }, this::resumeReading);
 
     /** Set before the response future completes, so that it is visible to the reader. */
@@ -28,7 +28,7 @@ final class StreamedExchange extends PeerExchange {
     PeerResponse awaitHead() throws PeerException, InterruptedException {
         boolean taken = false;
         try {
-            PeerResponse head = answer.get();
+            PeerResponse head = response.get();
             taken = true;
             return head;
         } catch (ExecutionException failed) {
@@ -38,20 +38,20 @@ final class StreamedExchange extends PeerExchange {
             throw new IllegalStateException("a request failed with an unexpected error", failed.getCause());
         } finally {
             // After an interrupt there is no reader, so close the response when it arrives.
-            if (!taken) answer.whenComplete((late, failure) -> {
+            if (!taken) response.whenComplete((late, failure) -> {
                 if (late != null) late.close();
             });
         }
     }
 
     @Override
-    void begun(PeerConnection peerConnection) {
+    void started(PeerConnection peerConnection) {
         connection = peerConnection;
     }
 
     @Override
     void head(HttpResponse head) {
-        answer.complete(new PeerResponse(head.status().code(), head.headers(),
+        response.complete(new PeerResponse(head.status().code(), head.headers(),
                 HttpUtil.getContentLength(head, PeerResponse.UNKNOWN_LENGTH), queue, this::close));
     }
 
@@ -79,7 +79,7 @@ final class StreamedExchange extends PeerExchange {
 
     @Override
     void fail(PeerFailure kind, String reason) {
-        answer.completeExceptionally(new PeerException(kind, reason));
+        response.completeExceptionally(new PeerException(kind, reason));
         queue.fail(() -> new PeerException(kind, reason));
     }
 
@@ -95,7 +95,7 @@ final class StreamedExchange extends PeerExchange {
         if (peerConnection != null) {
             peerConnection.onLoop(() -> {
                 full = false;
-                peerConnection.readingFor(this);
+                peerConnection.resumeReading(this);
             });
         }
     }

@@ -89,9 +89,9 @@ public final class ContentSniffer {
         int length = Math.min(head.length, BYTES);
         if (length == 0) return PLAIN;
         int start = 0;
-        while (start < length && isBlank(head[start])) start++;
+        while (start < length && isWhitespace(head[start])) start++;
         for (Signature signature : BY_FIRST_BYTE[head[0] & 0xff]) {
-            if (signature.fits(head, length, start)) return signature.type();
+            if (signature.matches(head, length, start)) return signature.type();
         }
         return isText(head, start, length) ? PLAIN : OCTETS;
     }
@@ -104,7 +104,7 @@ public final class ContentSniffer {
         return true;
     }
 
-    private static boolean isBlank(byte b) {
+    private static boolean isWhitespace(byte b) {
         return b == '\t' || b == '\n' || b == '\f' || b == '\r' || b == ' ';
     }
 
@@ -127,7 +127,7 @@ public final class ContentSniffer {
          *
          * @param start index of the first non-whitespace byte
          */
-        boolean fits(byte[] head, int length, int start);
+        boolean matches(byte[] head, int length, int start);
 
         /** Returns whether a body with this first byte could match. */
         boolean mayStartWith(byte first);
@@ -136,19 +136,19 @@ public final class ContentSniffer {
     }
 
     /** Matches if the masked bytes equal the pattern. */
-    private record Masked(byte[] mask, byte[] pattern, boolean skipsBlanks, String type) implements Signature {
-        Masked(String mask, String pattern, boolean skipsBlanks, String type) {
-            this(bytes(mask), bytes(pattern), skipsBlanks, type);
+    private record Masked(byte[] mask, byte[] pattern, boolean skipsWhitespace, String type) implements Signature {
+        Masked(String mask, String pattern, boolean skipsWhitespace, String type) {
+            this(bytes(mask), bytes(pattern), skipsWhitespace, type);
         }
 
         @Override
         public boolean mayStartWith(byte first) {
-            return (first & mask[0]) == pattern[0] || (skipsBlanks && isBlank(first));
+            return (first & mask[0]) == pattern[0] || (skipsWhitespace && isWhitespace(first));
         }
 
         @Override
-        public boolean fits(byte[] head, int length, int start) {
-            int from = skipsBlanks ? start : 0;
+        public boolean matches(byte[] head, int length, int start) {
+            int from = skipsWhitespace ? start : 0;
             if (length - from < pattern.length) return false;
             for (int i = 0; i < pattern.length; i++) {
                 if ((head[from + i] & mask[i]) != pattern[i]) return false;
@@ -161,11 +161,11 @@ public final class ContentSniffer {
     private record HtmlTag(byte[] tag) implements Signature {
         @Override
         public boolean mayStartWith(byte first) {
-            return first == '<' || isBlank(first);
+            return first == '<' || isWhitespace(first);
         }
 
         @Override
-        public boolean fits(byte[] head, int length, int start) {
+        public boolean matches(byte[] head, int length, int start) {
             if (length - start < tag.length + 1) return false;
             for (int i = 0; i < tag.length; i++) {
                 int b = head[start + i];
@@ -191,7 +191,7 @@ public final class ContentSniffer {
         }
 
         @Override
-        public boolean fits(byte[] head, int length, int start) {
+        public boolean matches(byte[] head, int length, int start) {
             if (length < 12) return false;
             int boxLength = ByteBuffer.wrap(head).getInt();
             if (boxLength < 0 || length < boxLength || boxLength % 4 != 0) return false;

@@ -47,10 +47,10 @@ public record MediaType(String type, Map<String, String> parameters) {
 
     private static void checkType(String type) throws MalformedMediaTypeException {
         int slash = type.indexOf('/');
-        boolean fine = slash < 0
+        boolean isValid = slash < 0
                 ? Tokens.isToken(type, 0, type.length())
                 : Tokens.isToken(type, 0, slash) && Tokens.isToken(type, slash + 1, type.length());
-        if (!fine) {
+        if (!isValid) {
             String what = type.isEmpty() ? "no media type" : "\"" + type + "\" is not a valid media type";
             throw new MalformedMediaTypeException(what + "; expected a value such as text/plain");
         }

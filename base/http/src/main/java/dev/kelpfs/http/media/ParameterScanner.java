@@ -25,17 +25,17 @@ final class ParameterScanner {
      * @return false at the end; a trailing semicolon is tolerated
      */
     boolean next() throws MalformedMediaTypeException {
-        skipBlanks();
+        skipWhitespace();
         if (at == text.length()) return false;
-        if (text.charAt(at) != ';') throw broken();
+        if (text.charAt(at) != ';') throw malformed();
         at++;
-        skipBlanks();
+        skipWhitespace();
         if (at == text.length()) return false;
         name = token().toLowerCase(Locale.ROOT);
-        skipBlanks();
-        if (at == text.length() || text.charAt(at) != '=') throw broken();
+        skipWhitespace();
+        if (at == text.length() || text.charAt(at) != '=') throw malformed();
         at++;
-        skipBlanks();
+        skipWhitespace();
         value = at < text.length() && text.charAt(at) == '"' ? quoted() : token();
         return true;
     }
@@ -51,7 +51,7 @@ final class ParameterScanner {
     private String token() throws MalformedMediaTypeException {
         int start = at;
         while (at < text.length() && Tokens.isTokenChar(text.charAt(at))) at++;
-        if (at == start) throw broken();
+        if (at == start) throw malformed();
         return text.substring(start, at);
     }
 
@@ -70,11 +70,11 @@ final class ParameterScanner {
                 at++;
                 return out.toString();
             }
-            if (c == '\r' || c == '\n') throw broken();
+            if (c == '\r' || c == '\n') throw malformed();
             boolean escapes = c == '\\' && at + 1 < text.length() && isQuotedSpecial(text.charAt(at + 1));
             out.append(escapes ? text.charAt(++at) : c);
         }
-        throw broken();
+        throw malformed();
     }
 
     private static boolean isPlain(char c) {
@@ -85,11 +85,11 @@ final class ParameterScanner {
         return c == '"' || c == '\\';
     }
 
-    private void skipBlanks() {
+    private void skipWhitespace() {
         while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) at++;
     }
 
-    private MalformedMediaTypeException broken() {
+    private MalformedMediaTypeException malformed() {
         return new MalformedMediaTypeException(
                 "expected ; name=value at position " + at + " of the header value \"" + text + "\"");
     }

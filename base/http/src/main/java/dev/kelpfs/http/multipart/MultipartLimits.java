@@ -8,15 +8,15 @@ package dev.kelpfs.http.multipart;
  */
 public record MultipartLimits(int maxParts, int maxHeaderBytes) {
     /** Upper bound for {@link #maxHeaderBytes}. */
-    public static final int LARGEST_HEADER_BYTES = 32 << 10;
+    public static final int HEADER_BYTES_LIMIT = 32 << 10;
 
     private static final MultipartLimits DEFAULTS = new MultipartLimits(1000, 16 << 10);
 
     public MultipartLimits {
         if (maxParts < 1) throw new IllegalArgumentException("maxParts must be positive, got " + maxParts);
-        if (maxHeaderBytes < 1 || maxHeaderBytes > LARGEST_HEADER_BYTES) {
+        if (maxHeaderBytes < 1 || maxHeaderBytes > HEADER_BYTES_LIMIT) {
             throw new IllegalArgumentException(
-                    "maxHeaderBytes must be between 1 and " + LARGEST_HEADER_BYTES + ", got " + maxHeaderBytes);
+                    "maxHeaderBytes must be between 1 and " + HEADER_BYTES_LIMIT + ", got " + maxHeaderBytes);
         }
     }
 

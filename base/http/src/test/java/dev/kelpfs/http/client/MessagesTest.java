@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests sending short messages to healthy and faulty peers. */
 class MessagesTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
     private static final String PROTOCOL = "test-1";
 
     private final HttpRuntime runtime = HttpRuntime.start(2, InstantSource.system(), Ticker.system());
@@ -58,7 +58,7 @@ class MessagesTest {
         return HttpServer.start(runtime, HttpServerOptions.on(
                         List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofSeconds(30))),
-                Routes.builder().fallback(exchange -> exchange.takeMessages(PROTOCOL, handler)).build());
+                Routes.builder().fallback(exchange -> exchange.upgradeToMessages(PROTOCOL, handler)).build());
     }
 
     private static void echo(ByteBuf content, MessageHandler.Sender sender) {
@@ -87,24 +87,24 @@ class MessagesTest {
         out.writeCharSequence(text, StandardCharsets.UTF_8);
     }
 
-    private boolean tell(int port, String message, Duration timeout, PeerResponseCallback then) throws Exception {
+    private boolean trySend(int port, String message, Duration timeout, PeerResponseCallback then) throws Exception {
         return loop.submit(() -> client.sendMessage("127.0.0.1:" + port, out -> text(message, out), timeout, then)).get();
     }
 
     /** Sends a message as soon as the peer has agreed to accept messages. */
-    private Outcome tellInTheEnd(int port, String message, Duration timeout) throws Exception {
+    private Outcome sendEventually(int port, String message, Duration timeout) throws Exception {
         Outcome outcome = new Outcome();
-        Await.until("the peer accepts messages", LIMIT, () -> tell(port, message, timeout, outcome));
+        Await.until("the peer accepts messages", LIMIT, () -> trySend(port, message, timeout, outcome));
         return outcome;
     }
 
     @Test
-    void manyAtOnceAreAnsweredEachWithItsOwn() throws Exception {
+    void matchesConcurrentResponsesToMessages() throws Exception {
         Seed seed = new Seed(11);
         byte[] filler = seed.bytes(1000);
         try (HttpServer server = server(MessagesTest::echo)) {
             String peer = "127.0.0.1:" + server.port();
-            assertThat(tellInTheEnd(server.port(), "first", LIMIT).text()).isEqualTo("first");
+            assertThat(sendEventually(server.port(), "first", LIMIT).text()).isEqualTo("first");
             for (int round = 0; round < 5; round++) {
                 List<CompletableFuture<Boolean>> right = new ArrayList<>();
                 loop.submit(() -> {
@@ -133,7 +133,7 @@ class MessagesTest {
     }
 
     @Test
-    void anAnswerThatTakesLongHoldsNobodyUpAndComesBeforeTheServerIsClosed() throws Exception {
+    void slowResponseDoesNotBlockOthersAndDrainsOnClose() throws Exception {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         HttpServer server = server((content, sender) -> {
             if (content.toString(StandardCharsets.UTF_8).equals("slow")) sender.offload(() -> {
@@ -142,42 +142,42 @@ class MessagesTest {
             });
             else echo(content, sender);
         });
-        Outcome slow = tellInTheEnd(server.port(), "slow", LIMIT);
-        assertThat(tellInTheEnd(server.port(), "quick", LIMIT).text()).isEqualTo("quick");
+        Outcome slow = sendEventually(server.port(), "slow", LIMIT);
+        assertThat(sendEventually(server.port(), "quick", LIMIT).text()).isEqualTo("quick");
         assertThat(slow).isNotDone();
         Thread closing = Thread.ofVirtual().start(server::close);
         gate.complete(null);
         assertThat(slow.text()).isEqualTo("at last");
         assertThat(closing.join(LIMIT)).isTrue();
-        assertThat(tell(server.port(), "late", LIMIT, new Outcome())).isFalse();
+        assertThat(trySend(server.port(), "late", LIMIT, new Outcome())).isFalse();
     }
 
     @Test
-    void thereIsABoundOnTheUnanswered() throws Exception {
+    void limitsInFlightMessages() throws Exception {
         List<MessageHandler.Sender> senders = Collections.synchronizedList(new ArrayList<>());
         try (HttpServer server = server((_, sender) -> senders.add(sender))) {
-            List<Outcome> all = new ArrayList<>(List.of(tellInTheEnd(server.port(), "x", LIMIT)));
-            for (Outcome next = new Outcome(); tell(server.port(), "x", LIMIT, next); next = new Outcome()) all.add(next);
+            List<Outcome> all = new ArrayList<>(List.of(sendEventually(server.port(), "x", LIMIT)));
+            for (Outcome next = new Outcome(); trySend(server.port(), "x", LIMIT, next); next = new Outcome()) all.add(next);
             assertThat(all).hasSize(1024);
             Await.until("all messages arrive", LIMIT, () -> senders.size() == all.size());
             for (MessageHandler.Sender sender : senders) sender.respond(out -> text("y", out));
             for (Outcome one : all) assertThat(one.text()).isEqualTo("y");
-            assertThat(tell(server.port(), "x", LIMIT, new Outcome())).as("there is capacity again").isTrue();
+            assertThat(trySend(server.port(), "x", LIMIT, new Outcome())).as("there is capacity again").isTrue();
             Await.until("the message arrives", LIMIT, () -> senders.size() == all.size() + 1);
             senders.getLast().respond(out -> text("y", out));
         }
     }
 
     @Test
-    void thereIsABoundOnTheBytesOfTheUnanswered() throws Exception {
+    void limitsInFlightBytes() throws Exception {
         Queue<MessageHandler.Sender> senders = new ConcurrentLinkedQueue<>();
         String large = "x".repeat(256 << 10);
         try (HttpServer server = server((_, sender) -> senders.add(sender))) {
-            List<Outcome> all = new ArrayList<>(List.of(tellInTheEnd(server.port(), large, LIMIT)));
+            List<Outcome> all = new ArrayList<>(List.of(sendEventually(server.port(), large, LIMIT)));
             // Far more messages than the buffers hold.
             for (int i = 0; i < 5000; i++) {
                 Outcome next = new Outcome();
-                if (tell(server.port(), large, LIMIT, next)) all.add(next);
+                if (trySend(server.port(), large, LIMIT, next)) all.add(next);
             }
             assertThat(senders).as("4 MiB, plus the rest of the last read").hasSizeLessThanOrEqualTo(40);
             Await.until("all messages get a response", LIMIT, () -> {
@@ -191,15 +191,15 @@ class MessagesTest {
     }
 
     @Test
-    void aServerThatTakesNoMessagesIsAskedOnce() throws Exception {
+    void probesUnsupportedServerOnce() throws Exception {
         AtomicInteger requests = new AtomicInteger();
         try (HttpServer server = HttpServer.start(runtime, HttpServerOptions.on(
                 List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), Routes.builder().fallback(exchange -> {
                     requests.incrementAndGet();
                     exchange.respond(Response.of(200).body("what?"));
                 }).build())) {
-            Await.until("the server receives the upgrade request", LIMIT, () -> tell(server.port(), "x", LIMIT, new Outcome()) || requests.get() > 0);
-            for (int i = 0; i < 100; i++) assertThat(tell(server.port(), "x", LIMIT, new Outcome())).isFalse();
+            Await.until("the server receives the upgrade request", LIMIT, () -> trySend(server.port(), "x", LIMIT, new Outcome()) || requests.get() > 0);
+            for (int i = 0; i < 100; i++) assertThat(trySend(server.port(), "x", LIMIT, new Outcome())).isFalse();
             assertThat(requests).hasValue(1);
         }
     }
@@ -227,7 +227,7 @@ class MessagesTest {
     }
 
     @Test
-    void aPeerThatClosesInTheMiddleIsUsedAgain() throws Exception {
+    void reconnectsAfterMidResponseClose() throws Exception {
         AtomicInteger connections = new AtomicInteger();
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             serve(listener, (in, out) -> {
@@ -242,13 +242,13 @@ class MessagesTest {
                 if (!first) in.read();
             });
             int port = listener.getLocalPort();
-            assertThat(tellInTheEnd(port, "abc", LIMIT).text()).startsWith("BROKEN 127.0.0.1:" + port).contains("closed");
-            assertThat(tellInTheEnd(port, "abc", LIMIT).text()).isEqualTo("abc");
+            assertThat(sendEventually(port, "abc", LIMIT).text()).startsWith("BROKEN 127.0.0.1:" + port).contains("closed");
+            assertThat(sendEventually(port, "abc", LIMIT).text()).isEqualTo("abc");
         }
     }
 
     @Test
-    void garbageAndForeignAnswersHarmNobodyElse() throws Exception {
+    void toleratesGarbageAndUnknownResponseIds() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             serve(listener, (in, out) -> {
                 int bytes = in.readInt();
@@ -265,28 +265,28 @@ class MessagesTest {
                 in.readAllBytes();
             });
             int port = listener.getLocalPort();
-            assertThat(tellInTheEnd(port, "abc", LIMIT).text()).isEqualTo("!");
-            assertThat(tellInTheEnd(port, "abc", LIMIT).text()).startsWith("BROKEN");
+            assertThat(sendEventually(port, "abc", LIMIT).text()).isEqualTo("!");
+            assertThat(sendEventually(port, "abc", LIMIT).text()).startsWith("BROKEN");
         }
     }
 
     @Test
-    void aSilentPeerIsGivenUpAndNobodyElseWaitsForIt() throws Exception {
+    void stopsUsingUnresponsivePeer() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             serve(listener, (in, _) -> in.readAllBytes());
             int port = listener.getLocalPort();
-            Outcome patient = tellInTheEnd(port, "a", LIMIT);
-            Outcome hasty = tellInTheEnd(port, "b", Duration.ofMillis(100));
-            assertThat(hasty.text()).isEqualTo("TIMEOUT 127.0.0.1:" + port + " did not respond within 0.1 s");
-            assertThat(tell(port, "c", LIMIT, new Outcome())).isFalse();
-            assertThat(patient).isNotDone();
+            Outcome longTimeout = sendEventually(port, "a", LIMIT);
+            Outcome shortTimeout = sendEventually(port, "b", Duration.ofMillis(100));
+            assertThat(shortTimeout.text()).isEqualTo("TIMEOUT 127.0.0.1:" + port + " did not respond within 0.1 s");
+            assertThat(trySend(port, "c", LIMIT, new Outcome())).isFalse();
+            assertThat(longTimeout).isNotDone();
             client.close();
-            assertThat(patient.text()).startsWith("BROKEN");
+            assertThat(longTimeout.text()).startsWith("BROKEN");
         }
     }
 
     @Test
-    void aClientThatSendsGarbageIsClosedAndOthersAreServed() throws Exception {
+    void closesOnlyClientThatSendsGarbage() throws Exception {
         try (HttpServer server = server(MessagesTest::echo)) {
             for (int length : new int[] {-1, 3, MessageChannel.MAX_BYTES + 5, Integer.MAX_VALUE}) {
                 try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
@@ -299,7 +299,7 @@ class MessagesTest {
                     assertThat(socket.getInputStream().readAllBytes()).asString(StandardCharsets.US_ASCII).endsWith("\r\n\r\n");
                 }
             }
-            assertThat(tellInTheEnd(server.port(), "x", LIMIT).text()).isEqualTo("x");
+            assertThat(sendEventually(server.port(), "x", LIMIT).text()).isEqualTo("x");
         }
     }
 }

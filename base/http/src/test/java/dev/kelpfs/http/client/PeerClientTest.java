@@ -98,10 +98,10 @@ class PeerClientTest {
             for (int i = 0; i < 50; i++) {
                 ByteBuf body = Unpooled.copiedBuffer("number " + i, StandardCharsets.US_ASCII);
                 PeerOutcome outcome = send(with(to(server.port(), HttpMethod.POST, "/a?b=c").header("X-Sent", "v" + i), List.of(body)));
-                assertThat(outcome).isInstanceOfSatisfying(PeerOutcome.Responded.class, answer -> {
-                    assertThat(answer.status()).isEqualTo(201);
-                    assertThat(answer.headers().get("x-sent")).startsWith("v");
-                    assertThat(answer.text()).startsWith("number ");
+                assertThat(outcome).isInstanceOfSatisfying(PeerOutcome.Responded.class, response -> {
+                    assertThat(response.status()).isEqualTo(201);
+                    assertThat(response.headers().get("x-sent")).startsWith("v");
+                    assertThat(response.text()).startsWith("number ");
                 });
                 assertThat(body.refCnt()).as("the caller's buffer").isEqualTo(1);
                 assertThat(body.readableBytes()).isEqualTo(("number " + i).length());
@@ -112,20 +112,20 @@ class PeerClientTest {
     }
 
     @Test
-    void aLargeBodyInManyPiecesArrivesWhole() throws Exception {
+    void transfersLargeFragmentedBody() throws Exception {
         byte[] content = new Seed(1).bytes(20 * MIB);
         List<ByteBuf> pieces = new ArrayList<>();
         for (int at = 0; at < content.length; at += MIB) pieces.add(Unpooled.wrappedBuffer(content, at, MIB));
         try (HttpServer server = echo();
-                PeerResponse answer = client.open(with(to(server.port(), HttpMethod.POST, "/x"), pieces))) {
-            assertThat(answer.status()).isEqualTo(201);
-            assertThat(answer.contentLength()).isEqualTo(content.length);
-            assertThat(readAll(answer.body())).isEqualTo(content);
+                PeerResponse response = client.open(with(to(server.port(), HttpMethod.POST, "/x"), pieces))) {
+            assertThat(response.status()).isEqualTo(201);
+            assertThat(response.contentLength()).isEqualTo(content.length);
+            assertThat(readAll(response.body())).isEqualTo(content);
         }
     }
 
     @Test
-    void aReaderThatIsBehindHoldsTheSenderBack() throws Exception {
+    void slowReaderAppliesBackpressure() throws Exception {
         byte[] content = new Seed(2).bytes(MIB);
         List<Integer> written = Collections.synchronizedList(new ArrayList<>());
         HttpServer server = server(Routes.builder().fallback(EventLoopHandler.blocking(_ -> Response.of(200).stream(sink -> {
@@ -134,18 +134,18 @@ class PeerClientTest {
                 written.add(i);
             }
         }))), Duration.ofSeconds(30));
-        try (server; PeerResponse answer = client.open(to(server.port(), HttpMethod.GET, "/x"))) {
-            assertThat(answer.contentLength()).isEqualTo(PeerResponse.UNKNOWN_LENGTH);
+        try (server; PeerResponse response = client.open(to(server.port(), HttpMethod.GET, "/x"))) {
+            assertThat(response.contentLength()).isEqualTo(PeerResponse.UNKNOWN_LENGTH);
             ByteBuffer first = ByteBuffer.allocate(100);
-            answer.body().read(first);
+            response.body().read(first);
             assertThat(written).as("MiB sent while the reader is stalled").hasSizeLessThan(32);
-            byte[] rest = readAll(answer.body());
+            byte[] rest = readAll(response.body());
             assertThat((long) first.position() + rest.length).isEqualTo(64L * MIB);
         }
     }
 
     @Test
-    void aKeptConnectionThatThePeerClosedIsReplaced() throws Exception {
+    void replacesStalePooledConnection() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
                 // Advertises keep-alive, then closes the connection on the next request.
@@ -169,7 +169,7 @@ class PeerClientTest {
     }
 
     private static String text(PeerOutcome outcome) {
-        return outcome instanceof PeerOutcome.Responded answer ? answer.text() : outcome.toString();
+        return outcome instanceof PeerOutcome.Responded response ? response.text() : outcome.toString();
     }
 
     private static void readHead(Socket socket) throws IOException {
@@ -183,7 +183,7 @@ class PeerClientTest {
     }
 
     @Test
-    void aSilentPeerIsGivenUpAndNamed() throws Exception {
+    void timeoutNamesUnresponsivePeer() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             PeerRequest request = to(silent.getLocalPort(), HttpMethod.GET, "/x").withTimeout(Duration.ofMillis(300));
             assertThat(send(request)).isInstanceOfSatisfying(PeerOutcome.Failed.class, failed -> {
@@ -198,7 +198,7 @@ class PeerClientTest {
     }
 
     @Test
-    void nobodyListensOrTheNameIsUnknown() throws Exception {
+    void reportsUnreachableOrInvalidPeer() throws Exception {
         for (String peer : List.of("127.0.0.1:1", "no.such.name.invalid:80", "nonsense", "127.0.0.1:99999")) {
             assertThat(send(PeerRequest.of(HttpMethod.GET, peer, "/"))).isInstanceOfSatisfying(PeerOutcome.Failed.class, failed -> {
                 assertThat(failed.kind()).isEqualTo(PeerFailure.REFUSED);
@@ -208,7 +208,7 @@ class PeerClientTest {
     }
 
     @Test
-    void aNameIsLookedUp() throws Exception {
+    void resolvesHostName() throws Exception {
         try (HttpServer server = echo()) {
             assertThat(send(PeerRequest.of(HttpMethod.GET, "localhost:" + server.port(), "/x")))
                     .isInstanceOf(PeerOutcome.Responded.class);
@@ -216,7 +216,7 @@ class PeerClientTest {
     }
 
     @Test
-    void anAnswerThatBreaksOffIsNeverJustShort() throws Exception {
+    void truncatedResponseFails() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
                 try (Socket socket = listener.accept()) {
@@ -227,14 +227,14 @@ class PeerClientTest {
                     assertThat(gone).hasMessage("closed");
                 }
             });
-            try (PeerResponse answer = client.open(to(listener.getLocalPort(), HttpMethod.GET, "/x"))) {
-                assertThatThrownBy(() -> readAll(answer.body())).isInstanceOf(PeerException.class).hasMessageContaining("closed");
+            try (PeerResponse response = client.open(to(listener.getLocalPort(), HttpMethod.GET, "/x"))) {
+                assertThatThrownBy(() -> readAll(response.body())).isInstanceOf(PeerException.class).hasMessageContaining("closed");
             }
         }
     }
 
     @Test
-    void whatIsNoHttpIsRefused() throws Exception {
+    void rejectsNonHttpResponse() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
                 try (Socket socket = listener.accept()) {
@@ -250,7 +250,7 @@ class PeerClientTest {
     }
 
     @Test
-    void aCollectedAnswerHasABound() throws Exception {
+    void limitsBufferedResponseSize() throws Exception {
         try (HttpServer server = server(Routes.builder()
                 .fallback(EventLoopHandler.blocking(_ -> Response.of(200).body(new byte[MIB]))), Duration.ofSeconds(30))) {
             assertThat(send(to(server.port(), HttpMethod.GET, "/x"))).isInstanceOfSatisfying(
@@ -259,7 +259,7 @@ class PeerClientTest {
     }
 
     @Test
-    void nobodyCanInjectAHeaderOrARequest() throws Exception {
+    void preventsHeaderAndRequestInjection() throws Exception {
         CompletableFuture<Request> seen = new CompletableFuture<>();
         try (HttpServer server = server(Routes.builder().fallback(exchange -> {
             seen.complete(exchange.request());
@@ -275,7 +275,7 @@ class PeerClientTest {
     }
 
     @Test
-    void moreThanThePoolHoldsWaitAndAreServed() throws Exception {
+    void queuesRequestsBeyondPoolSize() throws Exception {
         try (HttpServer server = echo()) {
             List<CompletableFuture<PeerOutcome>> all = new ArrayList<>();
             for (int i = 0; i < 1000; i++) {

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests HTTP over TLS between servers, and with misconfigured clients. */
 class TlsTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
     private static final String PROTOCOL = "test-1";
     private static final int MIB = 1 << 20;
     private static final TestAuthority AUTHORITY = TestAuthority.named("kelp test");
@@ -111,7 +111,7 @@ class TlsTest {
     }
 
     @Test
-    void largeBodiesGoBothWaysAndConnectionsAreKept() throws Exception {
+    void transfersLargeBodiesOverPooledConnections() throws Exception {
         byte[] content = new Seed(1).bytes(8 * MIB);
         List<ByteBuf> pieces = new ArrayList<>();
         for (int at = 0; at < content.length; at += MIB) pieces.add(Unpooled.wrappedBuffer(content, at, MIB));
@@ -119,8 +119,8 @@ class TlsTest {
         request = new PeerRequest(request.method(), request.peer(), request.target(), List.of(), pieces, LIMIT);
         try (PeerClient client = client(tls().outgoingHttp())) {
             for (int i = 0; i < 2; i++) {
-                try (PeerResponse answer = client.open(request)) {
-                    assertThat(readAll(answer.body())).isEqualTo(content);
+                try (PeerResponse response = client.open(request)) {
+                    assertThat(readAll(response.body())).isEqualTo(content);
                 }
             }
             assertThat(client.scheme()).isEqualTo("https://");
@@ -132,15 +132,15 @@ class TlsTest {
      * otherwise exhaust buffer memory.
      */
     @Test
-    void aBodyIsEncryptedOnlyAsFastAsThePeerTakesIt() throws Exception {
+    void encryptionRespectsBackpressure() throws Exception {
         ByteBuf content = Unpooled.wrappedBuffer(new Seed(5).bytes(64 * MIB));
-        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        CompletableFuture<Boolean> started = new CompletableFuture<>();
         AtomicLong buffered = new AtomicLong();
         CountDownLatch reads = new CountDownLatch(1);
         HttpServer server = serve(Routes.builder().fallback(EventLoopHandler.blocking(request -> {
-            begun.complete(true);
+            started.complete(true);
             reads.await();
-            return Response.of(200).body(sum(readAll(request.body())));
+            return Response.of(200).body(checksum(readAll(request.body())));
         })));
         PeerRequest request = to(server, HttpMethod.POST);
         PeerRequest large = new PeerRequest(request.method(), request.peer(), request.target(), List.of(),
@@ -148,7 +148,7 @@ class TlsTest {
         CompletableFuture<PeerOutcome> outcome = new CompletableFuture<>();
         try (server; PeerClient client = client(tls().outgoingHttp())) {
             client.send(large, outcome::complete);
-            begun.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
             Await.until("encryption stalls", LIMIT, () -> {
                 long now = runtime.bufferBytes();
                 return buffered.getAndSet(now) == now;
@@ -156,64 +156,64 @@ class TlsTest {
             assertThat(buffered.get()).as("buffers on both sides").isLessThan(32L * MIB);
             reads.countDown();
             assertThat(outcome.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isInstanceOfSatisfying(
-                    PeerOutcome.Responded.class, answer -> assertThat(answer.text()).isEqualTo(sum(content.array())));
+                    PeerOutcome.Responded.class, response -> assertThat(response.text()).isEqualTo(checksum(content.array())));
         } finally {
             reads.countDown();
         }
     }
 
-    private static String sum(byte[] bytes) {
-        CRC32C sum = new CRC32C();
-        sum.update(bytes);
-        return bytes.length + " " + sum.getValue();
+    private static String checksum(byte[] bytes) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes);
+        return bytes.length + " " + checksum.getValue();
     }
 
     @Test
-    void messagesGoOverIt() throws Exception {
-        HttpServer server = serve(Routes.builder().fallback(exchange -> exchange.takeMessages(PROTOCOL, (content, sender) -> {
+    void sendsMessagesOverTls() throws Exception {
+        HttpServer server = serve(Routes.builder().fallback(exchange -> exchange.upgradeToMessages(PROTOCOL, (content, sender) -> {
             String text = content.toString(StandardCharsets.UTF_8);
             sender.respond(out -> out.writeCharSequence(text + " too", StandardCharsets.UTF_8));
         })));
         EventLoop loop = (EventLoop) runtime.loops().iterator().next();
-        CompletableFuture<String> answer = new CompletableFuture<>();
-        PeerResponseCallback taker = new PeerResponseCallback() {
+        CompletableFuture<String> response = new CompletableFuture<>();
+        PeerResponseCallback callback = new PeerResponseCallback() {
             @Override
             public void responded(ByteBuf content) {
-                answer.complete(content.toString(StandardCharsets.UTF_8));
+                response.complete(content.toString(StandardCharsets.UTF_8));
             }
 
             @Override
             public void failed(PeerFailure kind, String reason) {
-                answer.complete(reason);
+                response.complete(reason);
             }
         };
         try (server; PeerClient client = client(tls().outgoingHttp())) {
             Await.until("the peer accepts messages", LIMIT, () -> loop.submit(() -> client.sendMessage("127.0.0.1:" + server.port(),
-                    out -> out.writeCharSequence("me", StandardCharsets.UTF_8), LIMIT, taker)).get());
-            assertThat(answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("me too");
+                    out -> out.writeCharSequence("me", StandardCharsets.UTF_8), LIMIT, callback)).get());
+            assertThat(response.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("me too");
         }
     }
 
     @Test
-    void theKernelSendsNoFilesPastIt() throws Exception {
+    void disablesSendfile() throws Exception {
         HttpServer server = serve(Routes.builder().fallback(EventLoopHandler.blocking(_ -> Response.of(200).stream(1, sink ->
-                sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.takesFiles() ? 'y' : 'n')}))))));
-        try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse answer = client.open(to(server, HttpMethod.GET))) {
-            assertThat(readAll(answer.body())).isEqualTo(new byte[] {'n'});
+                sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.acceptsFiles() ? 'y' : 'n')}))))));
+        try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+            assertThat(readAll(response.body())).isEqualTo(new byte[] {'n'});
         }
     }
 
     @Test
-    void whoSpeaksPlainTextIsToldSo() throws Exception {
+    void plaintextClientGetsClearError() throws Exception {
         try (HttpServer server = echo(); PeerClient client = client(PeerHttpSettings.PLAIN);
-                PeerResponse answer = client.open(to(server, HttpMethod.GET))) {
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(new String(readAll(answer.body()), StandardCharsets.UTF_8)).contains("only accepts HTTPS");
+                PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(new String(readAll(response.body()), StandardCharsets.UTF_8)).contains("only accepts HTTPS");
         }
     }
 
     @Test
-    void aServerThatIsNotWhoWasCalledIsRefusedUnlessNobodyChecks() throws Exception {
+    void rejectsUntrustedServerUnlessVerificationIsSkipped() throws Exception {
         TestAuthority.Issued stranger = TestAuthority.named("another").issue("volume1");
         files.putAll(Map.of("server.crt", stranger.certificate(), "server.key", stranger.key()));
         try (HttpServer server = echo()) {
@@ -222,14 +222,14 @@ class TlsTest {
                         .isInstanceOf(PeerException.class).hasMessageContaining("TLS handshake with");
             }
             set("https.client.insecure_skip_verify", "true");
-            try (PeerClient client = client(tls().outgoingHttp()); PeerResponse answer = client.open(to(server, HttpMethod.GET))) {
-                assertThat(answer.status()).isEqualTo(200);
+            try (PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+                assertThat(response.status()).isEqualTo(200);
             }
         }
     }
 
     @Test
-    void withAnAuthorityClientsMustShowACertificate() throws Exception {
+    void requiresClientCertificateWhenCaIsSet() throws Exception {
         TestAuthority.Issued shown = AUTHORITY.issue("volume2");
         files.putAll(Map.of("client.crt", shown.certificate(), "client.key", shown.key()));
         set("https.volume.ca", "ca.crt");
@@ -239,22 +239,22 @@ class TlsTest {
             }
             set("https.client.cert", "client.crt");
             set("https.client.key", "client.key");
-            try (PeerClient client = client(tls().outgoingHttp()); PeerResponse answer = client.open(to(server, HttpMethod.GET))) {
-                assertThat(answer.status()).isEqualTo(200);
+            try (PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+                assertThat(response.status()).isEqualTo(200);
             }
             try (HttpClient client = tls().outgoingHttp().client().build()) {
-                assertThat(ask(client, server).statusCode()).isEqualTo(200);
+                assertThat(get(client, server).statusCode()).isEqualTo(200);
             }
         }
     }
 
-    private static HttpResponse<String> ask(HttpClient client, HttpServer server) throws Exception {
+    private static HttpResponse<String> get(HttpClient client, HttpServer server) throws Exception {
         URI uri = URI.create("https://localhost:" + server.port() + "/x");
         return client.send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), BodyHandlers.ofString());
     }
 
     @Test
-    void theLastAnswerOfAConnectionArrivesWhole() throws Exception {
+    void deliversFullResponseBeforeClose() throws Exception {
         byte[] content = new Seed(4).bytes(3 * MIB);
         HttpServer server =
                 serve(Routes.builder().fallback(exchange -> exchange.respond(Response.of(200).body(content).closeConnection())));
@@ -262,8 +262,8 @@ class TlsTest {
         // The server lingers because the rest of the body is unread.
         PeerRequest unwanted = new PeerRequest(request.method(), request.peer(), request.target(), List.of(),
                 List.of(Unpooled.wrappedBuffer(new byte[2 * MIB])), LIMIT);
-        try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse answer = client.open(unwanted)) {
-            assertThat(readAll(answer.body())).isEqualTo(content);
+        try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(unwanted)) {
+            assertThat(readAll(response.body())).isEqualTo(content);
         }
     }
 }

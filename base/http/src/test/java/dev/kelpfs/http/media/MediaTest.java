@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests media type parsing, lookup by extension and content sniffing. */
 class MediaTest {
     @Test
-    void mediaTypesAreTakenApart() throws Exception {
+    void parsesMediaTypes() throws Exception {
         assertThat(MediaType.parse("Text/Plain")).isEqualTo(new MediaType("text/plain", Map.of()));
         assertThat(MediaType.parse(" a/b ; X = \"q;\\\"\" ;y=z; "))
                 .isEqualTo(new MediaType("a/b", Map.of("x", "q;\"", "y", "z")));
@@ -31,7 +31,7 @@ class MediaTest {
     }
 
     @Test
-    void malformedMediaTypesAreRefused() {
+    void rejectsMalformedMediaTypes() {
         for (String bad : List.of("", ";a=b", "text/", "/plain", "a/b/c", "text plain", "text/plain; charset", "text/plain; =x",
                 "multipart/form-data; boundary=", "a/b; c=\"d", "a/b; c=d e", "a/b; c=d; c=e", "a/b;;", "a/b; c=\"\r\n\"")) {
             assertThatThrownBy(() -> MediaType.parse(bad)).as(bad).isInstanceOf(MalformedMediaTypeException.class);
@@ -43,7 +43,7 @@ class MediaTest {
         "a.jpeg,image/jpeg", "a.mjs,application/javascript", "a.c++,text/x-c++; charset=utf-8",
         ".gitignore,text/plain; charset=utf-8",
         "a.xhtml,application/xhtml+xml", "a.bin,application/octet-stream", "a.unknown,", "a,", "a.,"})
-    void extensionsTellTypes(String name, String type) {
+    void mapsExtensionsToTypes(String name, String type) {
         assertThat(TypesByExtension.ofName(name).orElse(null)).isEqualTo(type);
     }
 
@@ -85,7 +85,7 @@ class MediaTest {
         "68656C6C6F01,application/octet-stream",
         "C3A4C3B6,text/plain; charset=utf-8",
         "'',text/plain; charset=utf-8"})
-    void firstBytesTellTypes(String hex, String type) {
+    void sniffsTypeFromContent(String hex, String type) {
         byte[] head = HexFormat.of().parseHex(hex.replace(" ", ""));
         assertThat(ContentSniffer.sniff(head)).isEqualTo(type);
         ByteBuffer buffer = ByteBuffer.allocateDirect(head.length + 3).position(3).put(head).flip().position(3);
@@ -94,7 +94,7 @@ class MediaTest {
     }
 
     @Test
-    void onlyTheFirstBytesCount() {
+    void sniffsOnlyLeadingBytes() {
         byte[] head = new byte[2000];
         Arrays.fill(head, (byte) 'a');
         head[ContentSniffer.BYTES] = 0;

@@ -26,7 +26,7 @@ class MultipartTest {
     private record Expected(String name, byte[] data) {}
 
     @Test
-    void randomBodiesInRandomPiecesComeBackWhole() throws Exception {
+    void roundTripsRandomlyFragmentedBodies() throws Exception {
         RandomGenerator random = Seed.announced("MultipartTest").random();
         for (int round = 0; round < ROUNDS; round++) {
             List<Expected> parts = new ArrayList<>();
@@ -38,7 +38,7 @@ class MultipartTest {
     }
 
     @Test
-    void everyTruncationIsNoticed() throws Exception {
+    void detectsEveryTruncation() throws Exception {
         RandomGenerator random = Seed.announced("MultipartTest").random();
         byte[] body = body(List.of(new Expected("a", bytes("first\r\n--Xb")), new Expected("b", bytes("second"))), random);
         int end = new String(body, StandardCharsets.ISO_8859_1).lastIndexOf("--XbX--") + "--XbX--".length();
@@ -63,7 +63,7 @@ class MultipartTest {
     }
 
     @Test
-    void headersAreUnderstood() throws Exception {
+    void parsesPartHeaders() throws Exception {
         PartHeaders headers = headersOf("content-disposition: form-data; name=\"file\"; filename=\"C:\\dir\\a b.txt\"\r\n"
                 + "Content-Type: text/plain\r\nContent-Encoding: gzip\r\nContent-MD5: abc=\r\nX-Folded: one\r\n two\r\n");
         assertThat(headers.name()).contains("file");
@@ -83,7 +83,7 @@ class MultipartTest {
     }
 
     @Test
-    void limitsHold() {
+    void enforcesLimits() {
         String parts = "--XbX\r\n\r\n\r\n".repeat(4) + "--XbX--";
         assertThatThrownBy(() -> {
             ByteBuf body = Unpooled.wrappedBuffer(bytes(parts));
@@ -101,7 +101,7 @@ class MultipartTest {
     }
 
     @Test
-    void malformedBodiesAreRefused() {
+    void rejectsMalformedBodies() {
         for (String body : List.of("", "no boundary at all", "--XbXmore\r\n\r\n", "--XbX-\r\n\r\na",
                 "--XbX\r\nno colon\r\n\r\ndata\r\n--XbX--",
                 "--XbX\r\n: no name\r\n\r\ndata\r\n--XbX--", "--XbX junk\r\n\r\ndata\r\n--XbX--")) {
@@ -110,7 +110,7 @@ class MultipartTest {
     }
 
     @Test
-    void boundaryComesFromTheContentType() throws Exception {
+    void parsesBoundaryFromContentType() throws Exception {
         assertThat(Boundary.ofContentType("multipart/form-data; boundary=\"a b\"").text()).isEqualTo("a b");
         assertThat(Boundary.ofContentType("Multipart/Form-Data;boundary=abc;charset=x").text()).isEqualTo("abc");
         assertThatThrownBy(() -> Boundary.ofContentType("multipart/form-data")).hasMessageContaining("boundary");
@@ -202,8 +202,8 @@ class MultipartTest {
         public int read(ByteBuffer target) {
             if (!target.hasRemaining()) return 0;
             if (!left.hasRemaining()) return END;
-            int most = 1 + random.nextInt(random.nextBoolean() ? 5 : 500);
-            int count = Math.min(Math.min(left.remaining(), target.remaining()), most);
+            int max = 1 + random.nextInt(random.nextBoolean() ? 5 : 500);
+            int count = Math.min(Math.min(left.remaining(), target.remaining()), max);
             target.put(left.slice(left.position(), count));
             left.position(left.position() + count);
             return count;

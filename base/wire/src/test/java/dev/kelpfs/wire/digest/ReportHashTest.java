@@ -11,12 +11,12 @@ class ReportHashTest {
             .setVersion(3).setTtl(0x0f03).setCompactRevision(2).setModifiedAtSecond(1700000000).setCollection("pics").build();
 
     @Test
-    void hashesTheKnownReport() {
+    void hashesKnownReport() {
         assertThat(ReportHash.of(KNOWN)).isEqualTo(0x2c973d7f8f29b9b7L);
     }
 
     @Test
-    void countsAreCappedAndATtlWithoutCountIsNone() {
+    void capsCountsAndIgnoresZeroTtl() {
         assertThat(ReportHash.of(KNOWN.toBuilder().setFileCount(1L << 40).build()))
                 .isEqualTo(ReportHash.of(KNOWN.toBuilder().setFileCount(0xffff_ffffL).build()));
         assertThat(ReportHash.of(KNOWN.toBuilder().setTtl(3).build())).isEqualTo(ReportHash.of(KNOWN.toBuilder().setTtl(0).build()));

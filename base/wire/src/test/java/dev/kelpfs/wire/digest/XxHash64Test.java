@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class XxHash64Test {
     @Test
-    void hashesTheKnownVectors() {
+    void hashesKnownVectors() {
         assertThat(hash("")).isEqualTo(0xEF46DB3751D8E999L);
         assertThat(hash("a")).isEqualTo(0xD24EC4F1A98C6E5BL);
         assertThat(hash("abc")).isEqualTo(0x44BC2CF5AD770999L);
@@ -19,7 +19,7 @@ class XxHash64Test {
     }
 
     @Test
-    void aPartHashesLikeTheSameBytesAlone() {
+    void hashesSubrange() {
         byte[] padded = "..Nobody inspects the spammish repetition.".getBytes(StandardCharsets.US_ASCII);
         assertThat(XxHash64.of(padded, 2, padded.length - 3, 0)).isEqualTo(hash("Nobody inspects the spammish repetition"));
     }

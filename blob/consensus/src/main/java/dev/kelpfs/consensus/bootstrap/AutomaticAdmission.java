@@ -32,7 +32,7 @@ public final class AutomaticAdmission {
     /** Addresses that an administrator is currently adding. */
     private final Set<String> allowed = ConcurrentHashMap.newKeySet();
     /** Addresses whose rejection has already been logged. */
-    private final Set<String> loggedRefusals = ConcurrentHashMap.newKeySet();
+    private final Set<String> loggedRejections = ConcurrentHashMap.newKeySet();
     /** Serializes membership changes. */
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -61,15 +61,15 @@ public final class AutomaticAdmission {
      * @return a response with the rejection reason, or with none if the master is now a member
      */
     public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> itsPeers) {
-        if (!(log.leadership() instanceof Leadership.Leading)) return refuse("this master is not the leader; send the request to the leader");
-        if (!lock.tryLock()) return refuse("another master is being added; waiting for that change to finish");
+        if (!(log.leadership() instanceof Leadership.Leading)) return reject("this master is not the leader; send the request to the leader");
+        if (!lock.tryLock()) return reject("another master is being added; waiting for that change to finish");
         try {
             List<MasterMember> before = log.members();
             if (before.contains(newcomer)) return JoinResponse.getDefaultInstance();
             List<MasterMember> after = new ArrayList<>(before);
             Optional<MasterMember> predecessor = before.stream().filter(member -> member.address().isSameServer(newcomer.address()))
                     .findFirst();
-            if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), itsPeers)) return refuseUntilAdded(log, newcomer.address());
+            if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), itsPeers)) return rejectUntilAdded(log, newcomer.address());
             predecessor.ifPresent(after::remove);
             after.add(newcomer);
             LOG.info("Adding master {}{}", newcomer, predecessor.map(old -> " to replace " + old).orElse(""));
@@ -79,11 +79,11 @@ public final class AutomaticAdmission {
                 LOG.warn("{} masters tolerate the loss of {}, no more than {} would; add another master",
                         after.size(), after.size() / 2 - 1, after.size() - 1);
             }
-            loggedRefusals.remove(newcomer.address().http());
+            loggedRejections.remove(newcomer.address().http());
             return JoinResponse.getDefaultInstance();
         } catch (IOException failed) {
             LOG.warn("Failed to add master {}: {}", newcomer, failed.getMessage());
-            return refuse("membership change failed: " + failed.getMessage());
+            return reject("membership change failed: " + failed.getMessage());
         } finally {
             lock.unlock();
         }
@@ -92,7 +92,7 @@ public final class AutomaticAdmission {
     private boolean isAllowed(RaftLog log, ServerAddress newcomer, List<ServerAddress> itsPeers) {
         List<ServerAddress> members = log.members().stream().map(MasterMember::address).toList();
         boolean named = peers.stream().anyMatch(newcomer::isSameServer)
-                || (peers.size() == 1 && isOneOfSeveral(newcomer, itsPeers, members));
+                || (peers.size() == 1 && listsWholeCluster(newcomer, itsPeers, members));
         return (named && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());
     }
 
@@ -101,21 +101,21 @@ public final class AutomaticAdmission {
      *
      * @param itsPeers the masters in its {@code -peers}
      */
-    public static boolean isOneOfSeveral(ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {
+    public static boolean listsWholeCluster(ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {
         return itsPeers.size() >= MIN_MASTERS && itsPeers.stream().anyMatch(newcomer::isSameServer)
                 && members.stream().allMatch(member -> itsPeers.stream().anyMatch(member::isSameServer));
     }
 
-    private JoinResponse refuseUntilAdded(RaftLog log, ServerAddress newcomer) {
-        boolean takenOut = log.read(state -> state.isRemoved(newcomer));
+    private JoinResponse rejectUntilAdded(RaftLog log, ServerAddress newcomer) {
+        boolean wasRemoved = log.read(state -> state.isRemoved(newcomer));
         String reason = newcomer.http()
-                + (takenOut ? " was removed and is no longer a member:" : " is neither a member nor listed in the leader's -peers:")
-                + (takenOut ? " cluster " : " cluster ") + log.read(MasterState::clusterId) + " has members " + log.members().stream().map(member -> member.address().http()).toList() + " and leader " + log.self().address().http() + ". To admit this master, run cluster.raft.add -id=" + newcomer.http() + " in weed shell; otherwise stop it";
-        if (loggedRefusals.size() < MAX_LOGGED && loggedRefusals.add(newcomer.http())) LOG.warn("A master requested to join: {}", reason);
+                + (wasRemoved ? " was removed and is no longer a member:" : " is neither a member nor listed in the leader's -peers:")
+                + (wasRemoved ? " cluster " : " cluster ") + log.read(MasterState::clusterId) + " has members " + log.members().stream().map(member -> member.address().http()).toList() + " and leader " + log.self().address().http() + ". To admit this master, run cluster.raft.add -id=" + newcomer.http() + " in weed shell; otherwise stop it";
+        if (loggedRejections.size() < MAX_LOGGED && loggedRejections.add(newcomer.http())) LOG.warn("A master requested to join: {}", reason);
         return JoinResponse.newBuilder().setRefusal(reason).setNeedsAPerson(true).build();
     }
 
-    private static JoinResponse refuse(String reason) {
+    private static JoinResponse reject(String reason) {
         return JoinResponse.newBuilder().setRefusal(reason).build();
     }
 }

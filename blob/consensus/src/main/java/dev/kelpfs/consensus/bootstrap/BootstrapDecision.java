@@ -31,12 +31,12 @@ public final class BootstrapDecision {
      * @param endorsement the bootstrap attempt that it endorses, possibly its own, or empty if none
      */
     record MasterStatus(
-            MasterMember self, List<ServerAddress> peers, Optional<Known> cluster, String referenceClusterId, long referenceVolumeId,
+            MasterMember self, List<ServerAddress> peers, Optional<KnownCluster> cluster, String seaweedClusterId, long seaweedVolumeId,
             boolean bootstrap, Optional<Endorsement> endorsement) {
         @Override
         public boolean equals(Object other) {
             return other instanceof MasterStatus that && self.equals(that.self) && peers.equals(that.peers) && cluster.equals(that.cluster)
-                    && referenceClusterId.equals(that.referenceClusterId) && referenceVolumeId == that.referenceVolumeId
+                    && seaweedClusterId.equals(that.seaweedClusterId) && seaweedVolumeId == that.seaweedVolumeId
                     && bootstrap == that.bootstrap && endorsement.equals(that.endorsement);
         }
 
@@ -46,18 +46,18 @@ public final class BootstrapDecision {
         }
 
         MasterStatus withBootstrap(boolean given) {
-            return new MasterStatus(self, peers, cluster, referenceClusterId, referenceVolumeId, given, endorsement);
+            return new MasterStatus(self, peers, cluster, seaweedClusterId, seaweedVolumeId, given, endorsement);
         }
 
         MasterStatus with(Optional<Endorsement> given) {
-            return new MasterStatus(self, peers, cluster, referenceClusterId, referenceVolumeId, bootstrap, given);
+            return new MasterStatus(self, peers, cluster, seaweedClusterId, seaweedVolumeId, bootstrap, given);
         }
 
         /** Returns the status after creating the given cluster, before a leader is elected. */
         MasterStatus founding(StoredIdentity.Cluster founded) {
-            Known known = new Known(founded.group(), founded.clusterId(), founded.founders(), Optional.empty(), 0);
+            KnownCluster known = new KnownCluster(founded.group(), founded.clusterId(), founded.founders(), Optional.empty(), 0);
             return new MasterStatus(
-                    self, peers, Optional.of(known), referenceClusterId, founded.referenceVolumeId(), bootstrap, Optional.empty());
+                    self, peers, Optional.of(known), seaweedClusterId, founded.seaweedVolumeId(), bootstrap, Optional.empty());
         }
     }
 
@@ -66,7 +66,7 @@ public final class BootstrapDecision {
      *
      * @param leader the leader, or empty if that master knows of none
      */
-    record Known(UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
+    record KnownCluster(UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
 
     /** The next step for a master without a cluster. */
     sealed interface Step {
@@ -88,16 +88,16 @@ public final class BootstrapDecision {
          *
          * @param clusterId the cluster id, or empty to generate one
          */
-        record Found(UUID group, List<MasterMember> members, String clusterId, long referenceVolumeId) implements Step {}
+        record Found(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId) implements Step {}
 
         /** Join the cluster as a founding member. */
-        record Belong(UUID group, List<MasterMember> members, String clusterId, long referenceVolumeId) implements Step {}
+        record Belong(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId) implements Step {}
 
         /** Request that a single master convert to a multi-master cluster, then poll again. */
-        record AskSingle(ServerAddress single) implements Step {}
+        record RequestExpansion(ServerAddress single) implements Step {}
 
         /** Request that the leader add this master to the cluster. */
-        record AskLeader(UUID group, ServerAddress leader) implements Step {}
+        record RequestJoin(UUID group, ServerAddress leader) implements Step {}
     }
 
     /**
@@ -106,10 +106,10 @@ public final class BootstrapDecision {
      *
      * @param term the highest term known to this master; a leader from an earlier term may be stale
      */
-    static boolean isRemoved(MasterMember self, UUID group, long term, Collection<MasterStatus> answers) {
-        return answers.stream().anyMatch(answer -> answer.cluster()
+    static boolean isRemoved(MasterMember self, UUID group, long term, Collection<MasterStatus> responses) {
+        return responses.stream().anyMatch(response -> response.cluster()
                 .filter(known -> known.group().equals(group) && known.term() >= term)
-                .filter(known -> known.leader().filter(answer.self().address()::isSameServer).isPresent())
+                .filter(known -> known.leader().filter(response.self().address()::isSameServer).isPresent())
                 .filter(known -> !known.members().contains(self))
                 .isPresent());
     }
@@ -118,42 +118,42 @@ public final class BootstrapDecision {
      * Returns user-facing descriptions of the masters that belong to a different cluster than this group. Clusters
      * never merge automatically.
      */
-    static List<String> foreignMasters(UUID group, Map<ServerAddress, MasterStatus> answers) {
-        return answers.entrySet().stream()
-                .filter(answer -> answer.getValue().cluster().filter(known -> !known.group().equals(group)).isPresent())
-                .map(answer -> answer.getKey().http() + " (cluster " + answer.getValue().cluster().orElseThrow().clusterId() + ")")
+    static List<String> foreignMasters(UUID group, Map<ServerAddress, MasterStatus> responses) {
+        return responses.entrySet().stream()
+                .filter(response -> response.getValue().cluster().filter(known -> !known.group().equals(group)).isPresent())
+                .map(response -> response.getKey().http() + " (cluster " + response.getValue().cluster().orElseThrow().clusterId() + ")")
                 .sorted()
                 .toList();
     }
 
-    static Step next(MasterStatus self, Map<ServerAddress, MasterStatus> answers) {
-        Optional<MasterStatus> newest = answers.values().stream()
-                .filter(answer -> answer.cluster().isPresent())
-                .max(Comparator.comparing((MasterStatus answer) -> answer.cluster().orElseThrow().leader().isPresent())
-                        .thenComparingLong(answer -> answer.cluster().orElseThrow().term()));
-        if (newest.isPresent()) return join(self, answers, newest.get().cluster().orElseThrow(), newest.get().referenceVolumeId());
-        return new BootstrapRule(self, answers).next();
+    static Step next(MasterStatus self, Map<ServerAddress, MasterStatus> responses) {
+        Optional<MasterStatus> newest = responses.values().stream()
+                .filter(response -> response.cluster().isPresent())
+                .max(Comparator.comparing((MasterStatus response) -> response.cluster().orElseThrow().leader().isPresent())
+                        .thenComparingLong(response -> response.cluster().orElseThrow().term()));
+        if (newest.isPresent()) return join(self, responses, newest.get().cluster().orElseThrow(), newest.get().seaweedVolumeId());
+        return new BootstrapRule(self, responses).next();
     }
 
-    private static Step join(MasterStatus self, Map<ServerAddress, MasterStatus> answers, Known known, long referenceVolumeId) {
+    private static Step join(MasterStatus self, Map<ServerAddress, MasterStatus> responses, KnownCluster known, long seaweedVolumeId) {
         if (known.members().contains(self.self())) {
-            return new Step.Belong(known.group(), known.members(), known.clusterId(), referenceVolumeId);
+            return new Step.Belong(known.group(), known.members(), known.clusterId(), seaweedVolumeId);
         }
         List<String> members = known.members().stream().map(member -> member.address().http()).toList();
         if (known.group().equals(NO_CONSENSUS)) {
             ServerAddress single = known.members().getFirst().address();
-            if (AutomaticAdmission.isOneOfSeveral(self.self().address(), self.peers(), List.of(single))) {
+            if (AutomaticAdmission.listsWholeCluster(self.self().address(), self.peers(), List.of(single))) {
                 // Two masters tolerate no failure, so the third must be up before the second joins.
                 List<String> missing = self.peers().stream().filter(peer -> !peer.isSameServer(self.self().address()))
-                        .filter(peer -> answers.keySet().stream().noneMatch(peer::isSameServer)).map(ServerAddress::http).toList();
-                return missing.isEmpty() ? new Step.AskSingle(single) : new Step.Wait(members + " is the only master of cluster " + known.clusterId() + ", which will expand to " + names(self.peers()) + " once all of them respond; missing " + missing);
+                        .filter(peer -> responses.keySet().stream().noneMatch(peer::isSameServer)).map(ServerAddress::http).toList();
+                return missing.isEmpty() ? new Step.RequestExpansion(single) : new Step.Wait(members + " is the only master of cluster " + known.clusterId() + ", which will expand to " + names(self.peers()) + " once all of them respond; missing " + missing);
             }
             return new Step.Wait(members + " is the only master of cluster " + known.clusterId() + "; " + joinInstructions(self.self().address()));
         }
         if (known.leader().isEmpty()) {
             return new Step.Wait("cluster " + known.clusterId() + " exists but has no known leader; this master has no state and cannot vote. Waiting for a" + " majority of " + members);
         }
-        return new Step.AskLeader(known.group(), known.leader().get());
+        return new Step.RequestJoin(known.group(), known.leader().get());
     }
 
     /** Returns instructions for adding a master to a single-master cluster. */
@@ -172,8 +172,8 @@ public final class BootstrapDecision {
         boolean isOther = !founder.self().address().isSameServer(self.self().address());
         boolean sameList = names(self.peers()).equals(names(founder.peers())) && self.peers().stream().anyMatch(
                 founder.self().address()::isSameServer);
-        boolean sameOrigin = self.referenceClusterId().isEmpty() || founder.referenceClusterId().isEmpty()
-                || self.referenceClusterId().equals(founder.referenceClusterId());
+        boolean sameOrigin = self.seaweedClusterId().isEmpty() || founder.seaweedClusterId().isEmpty()
+                || self.seaweedClusterId().equals(founder.seaweedClusterId());
         boolean noCluster = self.cluster().isEmpty() && founder.cluster().isEmpty()
                 && known.stream().allMatch(other -> other.cluster().isEmpty());
         return proposes && isOther && sameList && sameOrigin && noCluster && self.endorsement().isEmpty();

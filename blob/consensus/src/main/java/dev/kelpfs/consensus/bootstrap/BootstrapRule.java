@@ -33,23 +33,23 @@ final class BootstrapRule {
     private final List<ServerAddress> missing = new ArrayList<>();
     private final List<String> misnamed = new ArrayList<>();
 
-    BootstrapRule(MasterStatus self, Map<ServerAddress, MasterStatus> answers) {
+    BootstrapRule(MasterStatus self, Map<ServerAddress, MasterStatus> responses) {
         this.self = self;
         this.listed = self.peers().size();
         responding.add(self);
         for (ServerAddress peer : self.peers()) {
             if (peer.isSameServer(self.self().address())) continue;
-            MasterStatus answer = answers.get(peer);
-            if (answer == null) missing.add(peer);
-            else if (answer.self().address().isSameServer(peer)) responding.add(answer);
-            else misnamed.add(peer.http() + " identifies itself as " + answer.self().address().http());
+            MasterStatus response = responses.get(peer);
+            if (response == null) missing.add(peer);
+            else if (response.self().address().isSameServer(peer)) responding.add(response);
+            else misnamed.add(peer.http() + " identifies itself as " + response.self().address().http());
         }
-        responding.sort(Comparator.comparing(standing -> standing.self().address().http()));
+        responding.sort(Comparator.comparing(status -> status.self().address().http()));
     }
 
     /** Returns this master's next step. */
     Step next() {
-        Optional<String> waitReason = differentLists().or(this::otherNames).or(this::differentClusters);
+        Optional<String> waitReason = differentLists().or(this::addressMismatches).or(this::differentClusters);
         if (waitReason.isPresent()) return new Step.Wait(waitReason.get());
         Optional<MasterStatus> founder = responding.stream().filter(BootstrapRule::proposesItself).findFirst();
         if (proposesItself(self)) {
@@ -66,8 +66,8 @@ final class BootstrapRule {
         return new Step.Found(
                 self.endorsement().orElseThrow().group(),
                 endorsers.stream().map(MasterStatus::self).toList(),
-                mastersWithReferenceState().keySet().stream().findFirst().orElse(""),
-                responding.stream().mapToLong(MasterStatus::referenceVolumeId).max().orElse(0));
+                mastersWithSeaweedState().keySet().stream().findFirst().orElse(""),
+                responding.stream().mapToLong(MasterStatus::seaweedVolumeId).max().orElse(0));
     }
 
     /** Chooses the founder when no master has proposed itself yet. */
@@ -82,13 +82,13 @@ final class BootstrapRule {
     /** Returns the next step after this master has endorsed another one. */
     private Step followEndorsement(Endorsement given) {
         String founder = given.founder().address().http();
-        Optional<MasterStatus> answer = responding.stream()
+        Optional<MasterStatus> response = responding.stream()
                 .filter(each -> each.self().address().isSameServer(given.founder().address())).findFirst();
-        if (answer.isEmpty()) {
+        if (response.isEmpty()) {
             return new Step.Wait("this master endorsed " + founder + " as the founder, but it is not responding; start it. " + given.revocationInstructions(self.self().address()));
         }
-        if (answer.get().self().equals(given.founder())) {
-            return answer.get().endorsement().equals(Optional.of(given))
+        if (response.get().self().equals(given.founder())) {
+            return response.get().endorsement().equals(Optional.of(given))
                     ? new Step.Wait(founder + " is creating the cluster with this master as a member")
                     : new Step.Drop(founder + " abandoned the bootstrap attempt that this master endorsed");
         }
@@ -123,22 +123,22 @@ final class BootstrapRule {
      * Reports masters that advertise a different address than the one in {@code -peers}. A master with two addresses
      * would be counted twice.
      */
-    private Optional<String> otherNames() {
+    private Optional<String> addressMismatches() {
         if (misnamed.isEmpty()) return Optional.empty();
         return Optional.of("some masters advertise a different address than the one in -peers: " + misnamed + "; use the advertised addresses in -peers, or change them with -ip");
     }
 
     private Optional<String> differentClusters() {
-        if (mastersWithReferenceState().size() <= 1) return Optional.empty();
-        return Optional.of("the SeaweedFS state in the masters' directories belongs to different clusters: " + mastersWithReferenceState() + "; only start masters of the same cluster together, or move the unrelated state away");
+        if (mastersWithSeaweedState().size() <= 1) return Optional.empty();
+        return Optional.of("the SeaweedFS state in the masters' directories belongs to different clusters: " + mastersWithSeaweedState() + "; only start masters of the same cluster together, or move the unrelated state away");
     }
 
     /** Returns the masters that have SeaweedFS state, by cluster id. */
-    private SortedMap<String, List<String>> mastersWithReferenceState() {
+    private SortedMap<String, List<String>> mastersWithSeaweedState() {
         SortedMap<String, List<String>> inherited = new TreeMap<>();
         for (MasterStatus each : responding) {
-            if (each.referenceClusterId().isEmpty()) continue;
-            inherited.computeIfAbsent(each.referenceClusterId(), _ -> new ArrayList<>()).add(address(each));
+            if (each.seaweedClusterId().isEmpty()) continue;
+            inherited.computeIfAbsent(each.seaweedClusterId(), _ -> new ArrayList<>()).add(address(each));
         }
         return inherited;
     }

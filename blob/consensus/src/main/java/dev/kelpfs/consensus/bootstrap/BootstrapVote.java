@@ -99,12 +99,12 @@ final class BootstrapVote {
      * @param statusAtPoll this master's status when the poll began
      * @return the step that was executed
      */
-    Step decide(MasterStatus asked, Map<ServerAddress, MasterStatus> answers) throws IOException {
+    Step decide(MasterStatus statusAtPoll, Map<ServerAddress, MasterStatus> responses) throws IOException {
         lock.lock();
         try {
-            latestResponses = List.copyOf(answers.values());
-            if (!status.equals(asked)) return new Step.Wait("this master has just endorsed a founder");
-            Step step = BootstrapDecision.next(asked, answers);
+            latestResponses = List.copyOf(responses.values());
+            if (!status.equals(statusAtPoll)) return new Step.Wait("this master has just endorsed a founder");
+            Step step = BootstrapDecision.next(statusAtPoll, responses);
             execute(step);
             return step;
         } finally {
@@ -116,22 +116,22 @@ final class BootstrapVote {
     private void execute(Step step) throws IOException {
         if (hasCluster) return;
         switch (step) {
-            case Step.Wait _, Step.AskSingle _ -> {}
+            case Step.Wait _, Step.RequestExpansion _ -> {}
             case Step.Propose _ -> endorse(new Endorsement(status.self(), randomId()));
             case Step.Drop(var reason) -> {
                 LOG.info("The endorsement was withdrawn: {}", reason);
                 Endorsement.remove(disk, directory);
                 status = status.with(Optional.empty());
             }
-            case Step.Found(var group, var members, var clusterId, var referenceVolumeId) -> {
+            case Step.Found(var group, var members, var clusterId, var seaweedVolumeId) -> {
                 String id = clusterId.isEmpty() ? randomId().toString() : clusterId;
                 LOG.info("Creating cluster {} with the masters {}", id, members);
-                join(new StoredIdentity.Cluster(group, members, id, referenceVolumeId));
+                join(new StoredIdentity.Cluster(group, members, id, seaweedVolumeId));
             }
-            case Step.Belong(var group, var members, var clusterId, var referenceVolumeId) ->
-                    join(new StoredIdentity.Cluster(group, members, clusterId, referenceVolumeId));
+            case Step.Belong(var group, var members, var clusterId, var seaweedVolumeId) ->
+                    join(new StoredIdentity.Cluster(group, members, clusterId, seaweedVolumeId));
             // Write the identity first, so that this master can receive the log as soon as the leader adds it.
-            case Step.AskLeader(var group, var _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));
+            case Step.RequestJoin(var group, var _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));
         }
     }
 

@@ -3,7 +3,7 @@ package dev.kelpfs.consensus.bootstrap;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
 import dev.kelpfs.consensus.raft.MasterMember;
-import dev.kelpfs.consensus.state.ReferenceState;
+import dev.kelpfs.consensus.state.SeaweedState;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
@@ -39,11 +39,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /** Interval between join requests while administrator action is required. */
-    private static final Duration ADMINISTRATOR_PAUSE = Duration.ofSeconds(1);
-    private static final Duration CALL_LIMIT = Duration.ofSeconds(1);
-    private static final Duration JOIN_LIMIT = Duration.ofSeconds(20);
+    private static final Duration ADMISSION_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MASTERS = 64;
     /**
      * How long to listen for volume servers before a majority may create a cluster. Volume servers retry an unreachable
@@ -77,7 +77,7 @@ public final class ClusterDiscovery {
      */
     public ClusterDiscovery(
             Disk disk, Path directory, StoredIdentity identity, ServerAddress address, List<ServerAddress> peers, boolean bootstrap,
-            Optional<ReferenceState> inherited, RpcChannels channels, ExecutorService threads, RandomGenerator random,
+            Optional<SeaweedState> inherited, RpcChannels channels, ExecutorService threads, RandomGenerator random,
             Ticker ticker) throws IOException {
         this.channels = channels;
         this.threads = threads;
@@ -87,7 +87,7 @@ public final class ClusterDiscovery {
         this.ticker = ticker;
         MasterStatus status = new MasterStatus(
                 new MasterMember(address, identity.incarnation()), peers, Optional.empty(),
-                inherited.map(ReferenceState::clusterId).orElse(""), inherited.map(ReferenceState::highestVolumeId).orElse(0L),
+                inherited.map(SeaweedState::clusterId).orElse(""), inherited.map(SeaweedState::highestVolumeId).orElse(0L),
                 false, Optional.empty());
         this.vote = new BootstrapVote(disk, directory, identity, status, random);
         peers.forEach(this::learn);
@@ -157,7 +157,7 @@ public final class ClusterDiscovery {
      */
     public boolean isRemoved(UUID group, long term, List<MasterMember> known) throws InterruptedException {
         known.forEach(member -> learn(member.address()));
-        return BootstrapDecision.isRemoved(member(), group, term, ask(vote.status()).values());
+        return BootstrapDecision.isRemoved(member(), group, term, query(vote.status()).values());
     }
 
     /** Polls until this master belongs to a cluster. The returned identity is durable. */
@@ -166,18 +166,18 @@ public final class ClusterDiscovery {
         while (vote.identity().cluster().isEmpty()) {
             boolean listening = bootstrap && ticker.since(start).compareTo(LISTEN_TIME) < 0;
             vote.bootstrap(bootstrap && !listening && clusterInUse.isEmpty());
-            MasterStatus asked = vote.status();
-            switch (vote.decide(asked, ask(asked))) {
+            MasterStatus queried = vote.status();
+            switch (vote.decide(queried, query(queried))) {
                 case Step.Wait(var reason) -> {
                     if (!listening) waitFor(reason + volumeServerHint());
-                    TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+                    TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
                 }
-                case Step.AskSingle(var single) -> {
-                    waitFor(single.http() + " has not yet converted to a multi-master cluster; " + ask(single).getRefusal());
-                    TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+                case Step.RequestExpansion(var single) -> {
+                    waitFor(single.http() + " has not yet converted to a multi-master cluster; " + query(single).getRefusal());
+                    TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
                 }
                 case Step.Propose _, Step.Drop _ -> waitFor("the masters have not yet agreed on which one creates the cluster");
-                case Step.Found _, Step.Belong _, Step.AskLeader _ -> waitsFor = "the masters have not elected a leader yet";
+                case Step.Found _, Step.Belong _, Step.RequestJoin _ -> waitsFor = "the masters have not elected a leader yet";
             }
         }
         return vote.identity();
@@ -194,21 +194,21 @@ public final class ClusterDiscovery {
      */
     public void join(BooleanSupplier isMember) throws InterruptedException {
         while (!isMember.getAsBoolean()) {
-            MasterStatus asked = vote.status();
-            switch (BootstrapDecision.next(asked, ask(asked))) {
-                case Step.AskLeader(var _, var leader) -> {
-                    JoinResponse answer = ask(leader);
-                    needsAdministrator = answer.getNeedsAPerson();
-                    String refusal = answer.getRefusal();
-                    waitFor(refusal.isEmpty() ? "leader " + leader.http() + " is bringing this master up to date" : refusal);
+            MasterStatus queried = vote.status();
+            switch (BootstrapDecision.next(queried, query(queried))) {
+                case Step.RequestJoin(var _, var leader) -> {
+                    JoinResponse response = query(leader);
+                    needsAdministrator = response.getNeedsAPerson();
+                    String rejection = response.getRefusal();
+                    waitFor(rejection.isEmpty() ? "leader " + leader.http() + " is bringing this master up to date" : rejection);
                 }
                 case Step.Belong _ -> waitFor("the leader has not sent the log yet");
                 case Step.Propose _, Step.Drop _, Step.Found _ ->
                         waitFor("no master knows the cluster that this master requested to join");
                 case Step.Wait(var reason) -> waitFor(reason);
-                case Step.AskSingle(var single) -> waitFor(single.http() + " has not yet converted to a multi-master cluster");
+                case Step.RequestExpansion(var single) -> waitFor(single.http() + " has not yet converted to a multi-master cluster");
             }
-            TimeUnit.NANOSECONDS.sleep((needsAdministrator ? ADMINISTRATOR_PAUSE : PAUSE).toNanos());
+            TimeUnit.NANOSECONDS.sleep((needsAdministrator ? ADMISSION_POLL_INTERVAL : POLL_INTERVAL).toNanos());
         }
         needsAdministrator = false;
         waitsFor = "";
@@ -225,47 +225,47 @@ public final class ClusterDiscovery {
      * cluster than this group.
      */
     public List<String> foreignMasters(UUID group) throws InterruptedException {
-        Map<ServerAddress, MasterStatus> answers = introduce(vote.status().with(Optional.empty()));
-        answers.keySet().removeIf(asked -> peers.stream().noneMatch(asked::isSameServer));
-        return BootstrapDecision.foreignMasters(group, answers);
+        Map<ServerAddress, MasterStatus> responses = introduce(vote.status().with(Optional.empty()));
+        responses.keySet().removeIf(queried -> peers.stream().noneMatch(queried::isSameServer));
+        return BootstrapDecision.foreignMasters(group, responses);
     }
 
-    private Map<ServerAddress, MasterStatus> ask(MasterStatus asked) throws InterruptedException {
-        Map<ServerAddress, MasterStatus> answers = introduce(asked);
-        answers.values().stream()
-                .flatMap(answer -> answer.cluster().stream())
+    private Map<ServerAddress, MasterStatus> query(MasterStatus queried) throws InterruptedException {
+        Map<ServerAddress, MasterStatus> responses = introduce(queried);
+        responses.values().stream()
+                .flatMap(response -> response.cluster().stream())
                 .filter(known -> known.leader().isPresent())
-                .max(Comparator.comparingLong(BootstrapDecision.Known::term))
+                .max(Comparator.comparingLong(BootstrapDecision.KnownCluster::term))
                 .ifPresent(newest -> members = newest.members().stream().map(MasterMember::address).toList());
         members.forEach(this::learn);
-        return answers;
+        return responses;
     }
 
-    private Map<ServerAddress, MasterStatus> introduce(MasterStatus asked) throws InterruptedException {
-        Map<ServerAddress, MasterStatus> answers = new ConcurrentHashMap<>();
+    private Map<ServerAddress, MasterStatus> introduce(MasterStatus queried) throws InterruptedException {
+        Map<ServerAddress, MasterStatus> responses = new ConcurrentHashMap<>();
         List<ServerAddress> others = masters.values().stream().filter(peer -> !peer.isSameServer(self)).toList();
         CountDownLatch open = new CountDownLatch(others.size());
-        Introduction introduction = MasterStatusMessages.message(asked);
+        Introduction introduction = MasterStatusMessages.message(queried);
         for (ServerAddress peer : others) {
             threads.execute(() -> {
                 try {
-                    answers.put(peer, MasterStatusMessages.status(stub(peer, CALL_LIMIT).introduce(introduction)));
-                } catch (StatusRuntimeException | IllegalArgumentException noAnswer) {
-                    LOG.debug("{} did not report its status: {}", peer, noAnswer.getMessage());
+                    responses.put(peer, MasterStatusMessages.status(stub(peer, CALL_TIMEOUT).introduce(introduction)));
+                } catch (StatusRuntimeException | IllegalArgumentException noResponse) {
+                    LOG.debug("{} did not report its status: {}", peer, noResponse.getMessage());
                 } finally {
                     open.countDown();
                 }
             });
         }
         open.await();
-        return new HashMap<>(answers);
+        return new HashMap<>(responses);
     }
 
-    private JoinResponse ask(ServerAddress leader) {
+    private JoinResponse query(ServerAddress leader) {
         try {
             JoinRequest.Builder request = JoinRequest.newBuilder().setSelf(member().message());
             peers.forEach(peer -> request.addPeers(peer.withBothPorts()));
-            return stub(leader, JOIN_LIMIT).join(request.build());
+            return stub(leader, JOIN_TIMEOUT).join(request.build());
         } catch (StatusRuntimeException failed) {
             return JoinResponse.newBuilder()
                     .setRefusal("leader " + leader.http() + " did not admit this master: " + GrpcStatusText.of(failed.getStatus()))
@@ -273,8 +273,8 @@ public final class ClusterDiscovery {
         }
     }
 
-    private MastersBlockingStub stub(ServerAddress peer, Duration limit) {
-        return MastersGrpc.newBlockingStub(channels.to(peer)).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+    private MastersBlockingStub stub(ServerAddress peer, Duration timeout) {
+        return MastersGrpc.newBlockingStub(channels.to(peer)).withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private MasterMember member() {

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
  * holding a lock and wait for writes that need the same lock, so one badly timed write would deadlock the master.
  */
 final class LeaderRemoval {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final long PAUSE_MILLIS = 50;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final long RETRY_DELAY_MILLIS = 50;
 
     private final RpcChannels channels;
     private final Ticker ticker;
@@ -36,22 +36,22 @@ final class LeaderRemoval {
      *
      * @throws IOException on timeout
      */
-    void ask(ServerAddress leader, ServerAddress removed) throws IOException {
+    void request(ServerAddress leader, ServerAddress removed) throws IOException {
         long start = ticker.nanos();
         RaftRemoveServerRequest request = RaftRemoveServerRequest.newBuilder().setId(removed.http()).build();
         while (true) {
             try {
                 stub(leader).raftRemoveServer(request);
                 return;
-            } catch (StatusRuntimeException refused) {
+            } catch (StatusRuntimeException rejected) {
                 // The response to an earlier request may have been lost.
-                if (isGone(leader, removed)) return;
-                if (ticker.since(start).compareTo(LIMIT) > 0) {
-                    throw new IOException(leader.http() + " is now the leader, but failed to remove " + removed.http() + ": " + GrpcStatusText.of(refused.getStatus()) + "; run the command again", refused);
+                if (isRemoved(leader, removed)) return;
+                if (ticker.since(start).compareTo(TIMEOUT) > 0) {
+                    throw new IOException(leader.http() + " is now the leader, but failed to remove " + removed.http() + ": " + GrpcStatusText.of(rejected.getStatus()) + "; run the command again", rejected);
                 }
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted while " + leader.http() + " was removing " + removed.http());
@@ -59,16 +59,16 @@ final class LeaderRemoval {
         }
     }
 
-    private boolean isGone(ServerAddress leader, ServerAddress removed) {
+    private boolean isRemoved(ServerAddress leader, ServerAddress removed) {
         try {
             return stub(leader).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersList().stream()
                     .noneMatch(member -> ServerAddress.parse(member.getId()).isSameServer(removed));
-        } catch (StatusRuntimeException noAnswer) {
+        } catch (StatusRuntimeException noResponse) {
             return false;
         }
     }
 
     private SeaweedBlockingStub stub(ServerAddress leader) {
-        return SeaweedGrpc.newBlockingStub(channels.to(leader)).withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        return SeaweedGrpc.newBlockingStub(channels.to(leader)).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

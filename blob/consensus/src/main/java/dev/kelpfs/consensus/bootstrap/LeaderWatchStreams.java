@@ -19,14 +19,14 @@ import java.util.function.Supplier;
  * client misses only repeats. Thread-safe.
  */
 public final class LeaderWatchStreams implements AutoCloseable {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);
     /** Each repeat is a separate packet, which costs the leader of a large cluster as much as a heartbeat. */
     private static final int MAX_REPEATED_PER_SECOND = 100;
     /**
      * Caps the repeat interval, because volume servers consider a cluster lost after 30 seconds of silence and may
      * follow another one.
      */
-    private static final int MAX_PAUSES = 10;
+    private static final int MAX_INTERVAL_FACTOR = 10;
     private static final int MAX_STREAMS = 20_000;
 
     private final Supplier<LeaderView> view;
@@ -103,7 +103,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
 
     /** Returns the repeat interval for the given number of streams. */
     static Duration pause(int streams) {
-        return Duration.ofNanos(PAUSE.toNanos() * Math.clamp(streams / MAX_REPEATED_PER_SECOND, 1, MAX_PAUSES));
+        return Duration.ofNanos(REPEAT_INTERVAL.toNanos() * Math.clamp(streams / MAX_REPEATED_PER_SECOND, 1, MAX_INTERVAL_FACTOR));
     }
 
     private void send(ServerCallStreamObserver<LeaderView> stream, LeaderView now) {

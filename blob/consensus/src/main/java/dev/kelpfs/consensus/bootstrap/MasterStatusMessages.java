@@ -1,6 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
-import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Known;
+import dev.kelpfs.consensus.bootstrap.BootstrapDecision.KnownCluster;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.raft.MasterMember;
 import dev.kelpfs.core.ServerAddress;
@@ -15,8 +15,8 @@ final class MasterStatusMessages {
     static Introduction message(MasterStatus status) {
         Introduction.Builder message = Introduction.newBuilder()
                 .setSelf(status.self().message())
-                .setReferenceClusterId(status.referenceClusterId())
-                .setReferenceVolumeId((int) status.referenceVolumeId())
+                .setReferenceClusterId(status.seaweedClusterId())
+                .setReferenceVolumeId((int) status.seaweedVolumeId())
                 .setBootstrap(status.bootstrap());
         status.peers().forEach(peer -> message.addPeers(peer.withBothPorts()));
         status.endorsement().ifPresent(endorsement -> message.setEndorsement(endorsement.message()));
@@ -37,7 +37,7 @@ final class MasterStatusMessages {
      * @throws IllegalArgumentException if an address or id is malformed
      */
     static MasterStatus status(Introduction message) {
-        Optional<Known> cluster = !message.getHasState() ? Optional.empty() : Optional.of(new Known(
+        Optional<KnownCluster> cluster = !message.getHasState() ? Optional.empty() : Optional.of(new KnownCluster(
                 UUID.fromString(message.getGroupId()),
                 message.getClusterId(),
                 message.getMembersList().stream().map(MasterMember::of).toList(),

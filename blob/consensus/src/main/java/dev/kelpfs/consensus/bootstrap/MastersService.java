@@ -78,13 +78,13 @@ public final class MastersService extends MastersImplBase {
     }
 
     @Override
-    public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> answer) {
-        complete(answer, () -> ForgetServerResponse.newBuilder().setVolumes(administration.forget(request)).build());
+    public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> responseObserver) {
+        complete(responseObserver, () -> ForgetServerResponse.newBuilder().setVolumes(administration.forget(request)).build());
     }
 
     @Override
-    public void changeRepairs(ChangeRepairsRequest request, StreamObserver<ChangeRepairsResponse> answer) {
-        complete(answer, () -> ChangeRepairsResponse.newBuilder().setResult(administration.changeRepairs(request)).build());
+    public void changeRepairs(ChangeRepairsRequest request, StreamObserver<ChangeRepairsResponse> responseObserver) {
+        complete(responseObserver, () -> ChangeRepairsResponse.newBuilder().setResult(administration.changeRepairs(request)).build());
     }
 
     @FunctionalInterface
@@ -92,26 +92,26 @@ public final class MastersService extends MastersImplBase {
         A run() throws IOException, InterruptedException;
     }
 
-    private static <A> void complete(StreamObserver<A> answer, Work<A> work) {
+    private static <A> void complete(StreamObserver<A> responseObserver, Work<A> work) {
         try {
-            answer.onNext(work.run());
-            answer.onCompleted();
-        } catch (IOException refused) {
-            answer.onError(ErrorCode.of(refused).asException(Status.FAILED_PRECONDITION.withDescription(refused.getMessage())));
+            responseObserver.onNext(work.run());
+            responseObserver.onCompleted();
+        } catch (IOException rejected) {
+            responseObserver.onError(ErrorCode.of(rejected).asException(Status.FAILED_PRECONDITION.withDescription(rejected.getMessage())));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("this master is shutting down").asRuntimeException());
+            responseObserver.onError(Status.UNAVAILABLE.withDescription("this master is shutting down").asRuntimeException());
         }
     }
 
     @Override
-    public void introduce(Introduction request, StreamObserver<Introduction> answer) {
-        answer.onNext(introduction.apply(request));
-        answer.onCompleted();
+    public void introduce(Introduction request, StreamObserver<Introduction> responseObserver) {
+        responseObserver.onNext(introduction.apply(request));
+        responseObserver.onCompleted();
     }
 
     @Override
-    public void join(JoinRequest request, StreamObserver<JoinResponse> answer) {
+    public void join(JoinRequest request, StreamObserver<JoinResponse> responseObserver) {
         JoinResponse outcome;
         try {
             outcome = admission.apply(
@@ -119,26 +119,26 @@ public final class MastersService extends MastersImplBase {
         } catch (IllegalArgumentException unreadable) {
             outcome = JoinResponse.newBuilder().setRefusal("malformed join request: " + unreadable.getMessage()).build();
         }
-        answer.onNext(outcome);
-        answer.onCompleted();
+        responseObserver.onNext(outcome);
+        responseObserver.onCompleted();
     }
 
     @Override
-    public void watchLeader(WatchLeaderRequest request, StreamObserver<LeaderView> answer) {
+    public void watchLeader(WatchLeaderRequest request, StreamObserver<LeaderView> responseObserver) {
         if (!request.getClusterId().isEmpty()) clustersInUse.accept(request.getClusterId());
-        streams.add((ServerCallStreamObserver<LeaderView>) answer);
+        streams.add((ServerCallStreamObserver<LeaderView>) responseObserver);
     }
 
     @Override
-    public void reportFailedWrite(FailedWrite report, StreamObserver<FailedWriteNoted> answer) {
+    public void reportFailedWrite(FailedWrite report, StreamObserver<FailedWriteNoted> responseObserver) {
         failedWrites.accept(report);
-        answer.onNext(FailedWriteNoted.getDefaultInstance());
-        answer.onCompleted();
+        responseObserver.onNext(FailedWriteNoted.getDefaultInstance());
+        responseObserver.onCompleted();
     }
 
     @Override
-    public void health(HealthRequest request, StreamObserver<ClusterHealth> answer) {
-        answer.onNext(health.get());
-        answer.onCompleted();
+    public void health(HealthRequest request, StreamObserver<ClusterHealth> responseObserver) {
+        responseObserver.onNext(health.get());
+        responseObserver.onCompleted();
     }
 }

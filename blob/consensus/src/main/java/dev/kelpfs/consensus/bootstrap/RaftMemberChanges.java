@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 
 /** Changes the membership and leader of a Raft cluster. */
 public final class RaftMemberChanges implements MemberChanges {
-    private static final Duration JOIN_LIMIT = Duration.ofSeconds(20);
-    private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(3);
-    private static final long PAUSE_MILLIS = 50;
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
+    private static final long POLL_INTERVAL_MILLIS = 50;
 
     private final Supplier<RaftLog> log;
     private final AutomaticAdmission admission;
@@ -42,16 +42,16 @@ public final class RaftMemberChanges implements MemberChanges {
 
     @Override
     public void add(ServerAddress address) throws IOException, InterruptedException {
-        CommitWaiter.now(log.get(), StateCommands.masterAdded(address), "failed to add " + address.http());
+        CommitWaiter.commit(log.get(), StateCommands.masterAdded(address), "failed to add " + address.http());
         long start = ticker.nanos();
         admission.allow(address);
         try {
             while (find(address).isEmpty()) {
-                if (ticker.since(start).compareTo(JOIN_LIMIT) > 0) {
-                    throw new IOException(address.http() + " did not join within " + JOIN_LIMIT.toSeconds() + " s; start it with -peers="
+                if (ticker.since(start).compareTo(JOIN_TIMEOUT) > 0) {
+                    throw new IOException(address.http() + " did not join within " + JOIN_TIMEOUT.toSeconds() + " s; start it with -peers="
                             + self.http() + " and an empty directory, then add it again");
                 }
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
             }
         } finally {
             admission.disallow(address);
@@ -65,12 +65,12 @@ public final class RaftMemberChanges implements MemberChanges {
         if (removed.isEmpty()) throw new IOException(address.http() + " is not a member; members are " + addresses(before));
         if (before.size() == 1) throw new IOException(address.http() + " is the only member; removing it would lose all cluster state");
         if (address.isSameServer(self)) {
-            leaderRemoval.ask(transfer(), self);
+            leaderRemoval.request(transfer(), self);
             return;
         }
         // Commit the removal first, so that the master cannot rejoin automatically in between. If only this step
         // succeeds, the master remains a member.
-        CommitWaiter.now(log.get(), StateCommands.masterRemoved(removed.getFirst().address()), "failed to remove " + address.http());
+        CommitWaiter.commit(log.get(), StateCommands.masterRemoved(removed.getFirst().address()), "failed to remove " + address.http());
         List<MasterMember> after = new ArrayList<>(before);
         after.removeAll(removed);
         log.get().membership().change(before, after);
@@ -83,7 +83,7 @@ public final class RaftMemberChanges implements MemberChanges {
             throw new IOException(address.http() + " is not a member; members are " + addresses(log.get().members()));
         }
         if (address.isSameServer(self)) return self;
-        log.get().membership().transferTo(next.getFirst(), TRANSFER_LIMIT);
+        log.get().membership().transferTo(next.getFirst(), TRANSFER_TIMEOUT);
         return next.getFirst().address();
     }
 

@@ -34,7 +34,7 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
      * @param clusterId the id that the first leader assigns to the cluster; empty for a master that was added later
      * @param seaweedVolumeId the highest volume id allocated by SeaweedFS masters
      */
-    public record Cluster(UUID group, List<MasterMember> founders, String clusterId, long referenceVolumeId) {
+    public record Cluster(UUID group, List<MasterMember> founders, String clusterId, long seaweedVolumeId) {
         public Cluster {
             founders = List.copyOf(founders);
         }
@@ -69,7 +69,7 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
         cluster.ifPresent(known -> {
             message.setGroupId(known.group.toString())
                     .setClusterId(known.clusterId)
-                    .setReferenceVolumeId((int) known.referenceVolumeId);
+                    .setReferenceVolumeId((int) known.seaweedVolumeId);
             known.founders.forEach(member -> message.addFounders(member.message()));
         });
         ChecksummedFile.write(disk, directory.resolve(FILE), MAGIC, message.build().toByteArray());

@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.membership;
 
 import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.MasterState;
-import dev.kelpfs.consensus.state.ReferenceState;
+import dev.kelpfs.consensus.state.SeaweedState;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.disk.Disk;
@@ -30,11 +30,11 @@ public final class ClusterBootstrap {
      * @param directory {@code <mdir>/m<port>}, where a SeaweedFS master may have left its state
      * @return true if the cluster was just created, false if it already existed
      */
-    static boolean found(StateLog log, Disk disk, Path directory, RandomGenerator random) throws IOException {
+    static boolean createIfAbsent(StateLog log, Disk disk, Path directory, RandomGenerator random) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
-        Optional<ReferenceState> inherited = ReferenceState.read(disk, directory);
-        String clusterId = inherited.map(ReferenceState::clusterId).filter(id -> !id.isEmpty()).orElseGet(() -> randomId(random));
-        found(log, clusterId, inherited.map(ReferenceState::highestVolumeId).orElse(0L));
+        Optional<SeaweedState> inherited = SeaweedState.read(disk, directory);
+        String clusterId = inherited.map(SeaweedState::clusterId).filter(id -> !id.isEmpty()).orElseGet(() -> randomId(random));
+        createIfAbsent(log, clusterId, inherited.map(SeaweedState::highestVolumeId).orElse(0L));
         return true;
     }
 
@@ -44,16 +44,16 @@ public final class ClusterBootstrap {
      * @param highest the highest volume id allocated by SeaweedFS
      * @return true if the cluster was just created, false if it already existed
      */
-    public static boolean found(StateLog log, String clusterId, long highest) throws IOException {
+    public static boolean createIfAbsent(StateLog log, String clusterId, long highest) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
         // Commit the volume ids first. After a crash in between, the cluster still has no id, so the next start repeats
         // both steps.
         if (highest > 0) {
-            CommitWaiter.now(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
+            CommitWaiter.commit(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
             LOG.info("Imported the SeaweedFS master state: cluster {}, new volume ids start above {}",
                     clusterId, highest + UNSEEN_VOLUME_IDS);
         }
-        CommitWaiter.now(log, StateCommands.foundCluster(clusterId), FAILURE);
+        CommitWaiter.commit(log, StateCommands.foundCluster(clusterId), FAILURE);
         return true;
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class LeadershipStatus {
     private final StateLog log;
     private final Ticker ticker;
-    private final String remark;
+    private final String warning;
     private final long startedNanos;
     /** Updated once the bound ports are known. */
     private volatile ServerAddress address;
@@ -27,8 +27,8 @@ public final class LeadershipStatus {
      * @param address this master's address
      * @param warning a user-facing warning about the settings, or empty if none
      */
-    public LeadershipStatus(StateLog log, ServerAddress address, Ticker ticker, String remark) {
-        this.remark = remark;
+    public LeadershipStatus(StateLog log, ServerAddress address, Ticker ticker, String warning) {
+        this.warning = warning;
         this.log = log;
         this.address = address;
         this.ticker = ticker;
@@ -39,7 +39,7 @@ public final class LeadershipStatus {
      * Returns whether this master is the leader. A standalone master that can no longer write its state still counts,
      * because the ids it has reserved remain valid.
      */
-    public boolean leads() {
+    public boolean isLeader() {
         return switch (log.leadership()) {
             case Leadership.Leading _ -> true;
             case Leadership.Failed _ -> log.holdsLease();
@@ -49,7 +49,7 @@ public final class LeadershipStatus {
 
     /** Returns the leader's address, if known. */
     public Optional<ServerAddress> leader() {
-        if (leads()) return Optional.of(address);
+        if (isLeader()) return Optional.of(address);
         return log.leadership() instanceof Leadership.Following(var _, var leader) ? leader : Optional.empty();
     }
 
@@ -68,8 +68,8 @@ public final class LeadershipStatus {
     }
 
     /** Returns a user-facing warning about the settings, or the empty string if there is none. */
-    public String remark() {
-        return remark;
+    public String warning() {
+        return warning;
     }
 
     /** Returns how long this master has been the leader. */

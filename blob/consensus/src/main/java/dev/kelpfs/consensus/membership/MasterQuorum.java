@@ -21,7 +21,7 @@ public interface MasterQuorum extends AutoCloseable {
      * @param founded whether the cluster was just created
      * @param tailTruncated whether a crash left a torn log tail; the truncated part may have held an id reservation
      */
-    record Inheritance(boolean founded, boolean tailWasCut) {}
+    record Inheritance(boolean founded, boolean tailTruncated) {}
 
     /**
      * Opens a master's state, creating it if necessary.
@@ -29,7 +29,7 @@ public interface MasterQuorum extends AutoCloseable {
      * @throws IOException if the state cannot be read, or another process has locked it
      */
     static MasterQuorum open(QuorumSetting setting) throws IOException {
-        return setting.standsAlone() ? StandaloneQuorum.open(setting) : RaftQuorum.open(setting);
+        return setting.isStandalone() ? StandaloneQuorum.open(setting) : RaftQuorum.open(setting);
     }
 
     /** Returns the replicated state, which is closed with this object. */

@@ -27,7 +27,7 @@ public record QuorumSetting(
      * Returns whether the master has no peers and has never been a Raft member. Such a master leads immediately, using
      * a local log.
      */
-    public boolean standsAlone() throws IOException {
+    public boolean isStandalone() throws IOException {
         return peers.size() == 1 && !StoredIdentity.isClusterMember(disk, directory);
     }
 }

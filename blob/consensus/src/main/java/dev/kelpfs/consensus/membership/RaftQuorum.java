@@ -14,7 +14,7 @@ import dev.kelpfs.consensus.raft.RaftTransportService;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.LocalLog;
 import dev.kelpfs.consensus.state.MasterState;
-import dev.kelpfs.consensus.state.ReferenceState;
+import dev.kelpfs.consensus.state.SeaweedState;
 import dev.kelpfs.consensus.state.StateLock;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
 final class RaftQuorum implements MasterQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(RaftQuorum.class);
 
-    private static final Duration CHECK_PAUSE = Duration.ofMillis(500);
-    private static final int ROUNDS_BETWEEN_PEER_CHECKS = 60;
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+    private static final int PEER_CHECK_ROUNDS = 60;
     private static final String RAFT = "raft";
     /** Directory that keeps the old log of a master that was removed from the cluster. */
     private static final String OLD_RAFT = "raft.left";
@@ -52,7 +52,7 @@ final class RaftQuorum implements MasterQuorum {
     private final PendingLog log;
     private final RaftTransportService raftService;
     private final DiskLock lock;
-    private final Thread searchThread = Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
+    private final Thread discoveryThread = Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
     private final AutomaticAdmission admission;
 
     /** Once the discovery thread is running, only it modifies this field and the following ones. */
@@ -63,7 +63,7 @@ final class RaftQuorum implements MasterQuorum {
     /** Masters in {@code -peers} that belong to another cluster. */
     private volatile List<String> foreignMasters = List.of();
     /** True if the state was migrated from a standalone master whose log had a torn tail after a crash. */
-    private volatile boolean tailWasCut;
+    private volatile boolean tailTruncated;
 
     private RaftQuorum(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService) throws IOException {
         this.setting = setting;
@@ -78,7 +78,7 @@ final class RaftQuorum implements MasterQuorum {
     private ClusterDiscovery newDiscovery() throws IOException {
         return new ClusterDiscovery(
                 setting.disk(), setting.directory(), identity, setting.address(), setting.peers(), setting.bootstrap(),
-                ReferenceState.read(setting.disk(), Objects.requireNonNull(setting.directory().getParent())), setting.channels(),
+                SeaweedState.read(setting.disk(), Objects.requireNonNull(setting.directory().getParent())), setting.channels(),
                 setting.threads(), setting.random(), setting.ticker());
     }
 
@@ -90,7 +90,7 @@ final class RaftQuorum implements MasterQuorum {
      */
     static RaftQuorum open(QuorumSetting setting) throws IOException {
         setting.disk().createPrivateDirectory(setting.directory());
-        DiskLock lock = StateLock.take(
+        DiskLock lock = StateLock.acquire(
                 setting.disk(), setting.directory(), setting.ticker(), "master " + setting.address().http());
         return open(setting, lock, new PendingLog(), new RaftTransportService());
     }
@@ -122,7 +122,7 @@ final class RaftQuorum implements MasterQuorum {
         } else if (single) {
             LocalLog before = LocalLog.open(disk, setting.directory(), lock);
             MasterSnapshot state = before.read(MasterState::snapshot);
-            tailWasCut = before.tailWasCut();
+            tailTruncated = before.tailTruncated();
             before.closeKeepingLock();
             // State without a cluster id does not belong to any cluster.
             if (!state.getClusterId().isEmpty()) migrate(state);
@@ -173,7 +173,7 @@ final class RaftQuorum implements MasterQuorum {
     /** Starts cluster discovery. */
     @Override
     public void start() {
-        searchThread.start();
+        discoveryThread.start();
     }
 
     private void search() {
@@ -183,9 +183,9 @@ final class RaftQuorum implements MasterQuorum {
                 useLog(openLog(identity.cluster().orElseThrow()));
             }
             for (int round = 0; ; round++) {
-                if (!takesPart()) rejoinOrLeave(identity.cluster().orElseThrow());
-                else if (round % ROUNDS_BETWEEN_PEER_CHECKS == 0) checkForeignMasters(identity.cluster().orElseThrow().group());
-                TimeUnit.NANOSECONDS.sleep(CHECK_PAUSE.toNanos());
+                if (!isActiveMember()) rejoinOrLeave(identity.cluster().orElseThrow());
+                else if (round % PEER_CHECK_ROUNDS == 0) checkForeignMasters(identity.cluster().orElseThrow().group());
+                TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -267,12 +267,12 @@ final class RaftQuorum implements MasterQuorum {
     public Inheritance inherit() throws IOException {
         StoredIdentity.Cluster cluster = identity.cluster().orElseThrow();
         if (!log.read(MasterState::clusterId).isEmpty()) {
-            boolean cut = tailWasCut;
-            tailWasCut = false;
-            return new Inheritance(false, cut);
+            boolean truncated = tailTruncated;
+            tailTruncated = false;
+            return new Inheritance(false, truncated);
         }
         if (cluster.clusterId().isEmpty()) throw new IOException("the cluster has no id, and this master is not a founding member");
-        return new Inheritance(ClusterBootstrap.found(log, cluster.clusterId(), cluster.referenceVolumeId()), false);
+        return new Inheritance(ClusterBootstrap.createIfAbsent(log, cluster.clusterId(), cluster.seaweedVolumeId()), false);
     }
 
     @Override
@@ -287,7 +287,7 @@ final class RaftQuorum implements MasterQuorum {
                 .setHasState(true)
                 .setGroupId(cluster.group().toString())
                 .setClusterId(known.isEmpty() ? cluster.clusterId() : known)
-                .setReferenceVolumeId((int) cluster.referenceVolumeId())
+                .setReferenceVolumeId((int) cluster.seaweedVolumeId())
                 .setTerm(log.leadership().term())
                 .setLeader(leader());
         List<MasterMember> members = opened.membersBeforeAndAfter();
@@ -336,11 +336,11 @@ final class RaftQuorum implements MasterQuorum {
     @Override
     public String waitReason() {
         if (!failure.isEmpty()) return failure;
-        if (!takesPart()) return discovery.waitReason();
+        if (!isActiveMember()) return discovery.waitReason();
         return foreignMasters.isEmpty() ? "" : "operator action required: -peers lists masters of another cluster, " + foreignMasters;
     }
 
-    private boolean takesPart() {
+    private boolean isActiveMember() {
         RaftLog opened = raft;
         return opened != null && !leader().isEmpty() && opened.members().contains(self());
     }
@@ -358,9 +358,9 @@ final class RaftQuorum implements MasterQuorum {
 
     @Override
     public void close() throws IOException {
-        searchThread.interrupt();
+        discoveryThread.interrupt();
         try {
-            searchThread.join();
+            discoveryThread.join();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while closing the Raft quorum");

@@ -40,7 +40,7 @@ final class StandaloneQuorum implements MasterQuorum {
     private final PendingLog log = new PendingLog();
     private final RaftTransportService raftService = new RaftTransportService();
     private final boolean founded;
-    private final boolean tailWasCut;
+    private final boolean tailTruncated;
     private final AtomicBoolean started = new AtomicBoolean();
     @GuardedBy("this")
     private LocalLog localLog;
@@ -51,7 +51,7 @@ final class StandaloneQuorum implements MasterQuorum {
         this.setting = setting;
         this.localLog = localLog;
         this.founded = founded;
-        this.tailWasCut = localLog.tailWasCut();
+        this.tailTruncated = localLog.tailTruncated();
         log.setLog(localLog);
     }
 
@@ -62,15 +62,15 @@ final class StandaloneQuorum implements MasterQuorum {
      *     multi-master cluster
      */
     static StandaloneQuorum open(QuorumSetting setting) throws IOException {
-        Optional<Endorsement> promised = Endorsement.read(setting.disk(), setting.directory());
-        if (promised.isPresent()) {
-            throw new IOException(setting.directory() + " has endorsed " + promised.get().founder().address().http() + " as the founder of a cluster, so this master cannot run standalone;" + " start it with -peers listing both. " + promised.get().revocationInstructions(setting.address()));
+        Optional<Endorsement> endorsement = Endorsement.read(setting.disk(), setting.directory());
+        if (endorsement.isPresent()) {
+            throw new IOException(setting.directory() + " has endorsed " + endorsement.get().founder().address().http() + " as the founder of a cluster, so this master cannot run standalone;" + " start it with -peers listing both. " + endorsement.get().revocationInstructions(setting.address()));
         }
         Path parent = Objects.requireNonNull(setting.directory().getParent());
         LocalLog log = openLog(setting);
         try {
             return new StandaloneQuorum(setting, log,
-                    ClusterBootstrap.found(log, setting.disk(), parent, setting.random()));
+                    ClusterBootstrap.createIfAbsent(log, setting.disk(), parent, setting.random()));
         } catch (IOException | RuntimeException failed) {
             log.close();
             throw failed;
@@ -120,7 +120,7 @@ final class StandaloneQuorum implements MasterQuorum {
         RaftQuorum raft = raftQuorum;
         if (raft != null) return raft.inherit();
         boolean first = started.compareAndSet(false, true);
-        return new Inheritance(first && founded, first && tailWasCut);
+        return new Inheritance(first && founded, first && tailTruncated);
     }
 
     /**
@@ -148,7 +148,7 @@ final class StandaloneQuorum implements MasterQuorum {
     public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
         RaftQuorum raft = raftQuorum;
         if (raft != null) return raft.admit(newcomer, peers);
-        if (AutomaticAdmission.isOneOfSeveral(newcomer.address(), peers, members())) {
+        if (AutomaticAdmission.listsWholeCluster(newcomer.address(), peers, members())) {
             LOG.info("Master {} was started with -peers {}; converting this standalone master into the first member" + " of that cluster",
                     newcomer.address().http(), peers.stream().map(ServerAddress::http).toList());
             return migrateFor(newcomer);
@@ -201,9 +201,9 @@ final class StandaloneQuorum implements MasterQuorum {
 
         private static final String NO_OTHER = "this is the only master, so leadership cannot be transferred; add another with cluster.raft.add";
 
-        private MemberChanges requireRaft(String defaultValue) throws IOException {
+        private MemberChanges requireRaft(String errorMessage) throws IOException {
             RaftQuorum raft = raftQuorum;
-            if (raft == null) throw new IOException(defaultValue);
+            if (raft == null) throw new IOException(errorMessage);
             return raft.changes();
         }
     }

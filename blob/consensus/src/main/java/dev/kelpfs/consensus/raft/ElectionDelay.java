@@ -20,12 +20,12 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
     public static final ElectionDelay NONE = new ElectionDelay(0, 0, 0, false);
     static final Duration MAX = Duration.ofSeconds(5);
     /** The delay after the first two leader changes in quick succession. */
-    static final Duration FIRST = Duration.ofMillis(600);
+    static final Duration INITIAL = Duration.ofMillis(600);
     static final Duration HALF_LIFE = Duration.ofSeconds(30);
     /** Leader changes within this window are assumed to have a common cause. */
-    static final Duration SOON = Duration.ofMinutes(1);
+    static final Duration FLAPPING_WINDOW = Duration.ofMinutes(1);
     /** Shorter pauses are normal. */
-    static final Duration SHORTEST_PAUSE = Duration.ofMillis(150);
+    static final Duration MIN_PAUSE = Duration.ofMillis(150);
     private static final int MAX_HALVINGS = 62;
 
     /** Returns the delay at the given time. */
@@ -43,19 +43,19 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
      * is still leading. Allows for the next pause to be twice as long.
      */
     public ElectionDelay afterPause(Duration pause, long nowNanos) {
-        if (pause.compareTo(SHORTEST_PAUSE) < 0) return this;
+        if (pause.compareTo(MIN_PAUSE) < 0) return this;
         return raisedTo(pause.toNanos() * 2, nowNanos);
     }
 
     /** Returns the delay after a leader change. */
     public ElectionDelay afterChange(long nowNanos) {
-        boolean isSoon = hasChanged && nowNanos - changedNanos < SOON.toNanos();
-        ElectionDelay raised = isSoon ? raisedTo(Math.max(FIRST.toNanos(), nanos(nowNanos) * 2), nowNanos) : this;
+        boolean isFlapping = hasChanged && nowNanos - changedNanos < FLAPPING_WINDOW.toNanos();
+        ElectionDelay raised = isFlapping ? raisedTo(Math.max(INITIAL.toNanos(), nanos(nowNanos) * 2), nowNanos) : this;
         return new ElectionDelay(raised.addedNanos, raised.raisedNanos, nowNanos, true);
     }
 
-    private ElectionDelay raisedTo(long wanted, long now) {
-        long limited = Math.min(wanted, MAX.toNanos());
+    private ElectionDelay raisedTo(long targetNanos, long now) {
+        long limited = Math.min(targetNanos, MAX.toNanos());
         return limited < nanos(now) ? this : new ElectionDelay(limited, now, changedNanos, hasChanged);
     }
 }

@@ -26,7 +26,7 @@ final class FastElection {
      * different times, and two candidates may need several rounds. Waiting costs nothing: with three masters, the last
      * one cannot be elected without the other anyway.
      */
-    private static final Duration TURN = Duration.ofMillis(300);
+    private static final Duration STAGGER = Duration.ofMillis(300);
 
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -45,13 +45,13 @@ final class FastElection {
         int turn = survivors.indexOf(self);
         if (turn < 0) return;
         try {
-            Thread.sleep(TURN.toMillis() * turn);
+            Thread.sleep(STAGGER.toMillis() * turn);
             DivisionInfo info = division.getInfo();
             if (info.getCurrentTerm() != lost.term() || !lost.leader().equals(info.getLeaderId())) return;
             LOG.info("Leader {} has exited; starting an election", MasterMember.of(lost.leader()).address());
             startElection(lost.leader());
-        } catch (IOException | RuntimeException refused) {
-            LOG.info("No early election, waiting for the election timeout: {}", refused.getMessage());
+        } catch (IOException | RuntimeException rejected) {
+            LOG.info("No early election, waiting for the election timeout: {}", rejected.getMessage());
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }

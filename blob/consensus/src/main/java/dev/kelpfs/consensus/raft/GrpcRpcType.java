@@ -44,7 +44,7 @@ public final class GrpcRpcType implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-            wiring.tolerance().leads(follower);
+            wiring.tolerance().addFollower(follower);
             return ServerFactory.super.newLogAppender(new HeartbeatPacedDivision(server, wiring.heartbeat()), leader, follower);
         }
 

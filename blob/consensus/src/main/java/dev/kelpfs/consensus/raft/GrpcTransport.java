@@ -35,7 +35,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /** Sends the Raft library's messages to other masters' gRPC ports, one blocking call per message. Thread-safe. */
 final class GrpcTransport implements RaftServerRpc {
     /** Timeout for a snapshot chunk, the slowest message. */
-    private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(30);
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
 
     private final RpcType type;
     private final RaftServer server;
@@ -52,7 +52,7 @@ final class GrpcTransport implements RaftServerRpc {
      */
     record Wiring(
             RpcChannels channels, RaftTransportService service, LeadershipLease<RaftPeerId> lease, SilenceTolerance tolerance,
-            Duration callLimit, Duration heartbeat) {}
+            Duration callTimeout, Duration heartbeat) {}
 
     GrpcTransport(RpcType type, RaftServer server, Wiring wiring) {
         this.type = type;
@@ -93,7 +93,7 @@ final class GrpcTransport implements RaftServerRpc {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         return RequestVoteReplyProto.parseFrom(
-                call(request.getServerRequest().getReplyId(), RaftMessages.of(RaftMessageKind.REQUEST_VOTE, request), wiring.callLimit));
+                call(request.getServerRequest().getReplyId(), RaftMessages.of(RaftMessageKind.REQUEST_VOTE, request), wiring.callTimeout));
     }
 
     @Override
@@ -102,10 +102,10 @@ final class GrpcTransport implements RaftServerRpc {
         RaftPeerId follower = RaftPeerId.valueOf(to);
         long sent = wiring.lease.now();
         boolean hasResponded = false;
-        wiring.tolerance.calls(follower);
+        wiring.tolerance.callStarted(follower);
         try {
             AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
-                    call(to, RaftMessages.of(RaftMessageKind.APPEND_ENTRIES, request), wiring.callLimit));
+                    call(to, RaftMessages.of(RaftMessageKind.APPEND_ENTRIES, request), wiring.callTimeout));
             hasResponded = true;
             if (reply.getResult() != AppendResult.NOT_LEADER) wiring.lease.responded(follower, request.getLeaderTerm(), sent);
             return reply;
@@ -117,20 +117,20 @@ final class GrpcTransport implements RaftServerRpc {
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         return InstallSnapshotReplyProto.parseFrom(
-                call(request.getServerRequest().getReplyId(), RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, request), SNAPSHOT_LIMIT));
+                call(request.getServerRequest().getReplyId(), RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, request), SNAPSHOT_TIMEOUT));
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) throws IOException {
         return StartLeaderElectionReplyProto.parseFrom(call(
                 request.getServerRequest().getReplyId(),
-                RaftMessages.of(RaftMessageKind.START_LEADER_ELECTION, request), wiring.callLimit));
+                RaftMessages.of(RaftMessageKind.START_LEADER_ELECTION, request), wiring.callTimeout));
     }
 
-    private byte[] call(ByteString peer, RaftMessage request, Duration limit) throws IOException {
+    private byte[] call(ByteString peer, RaftMessage request, Duration timeout) throws IOException {
         ServerAddress to = MasterMember.of(RaftPeerId.valueOf(peer)).address();
         ManagedChannel channel = wiring.channels.to(to);
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
             return ClientCalls.blockingUnaryCall(channel, RaftTransportGrpc.getExchangeMethod(), options, request).getBody().toByteArray();
         } catch (StatusRuntimeException failed) {

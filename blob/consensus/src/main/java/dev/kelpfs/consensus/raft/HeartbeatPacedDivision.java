@@ -23,8 +23,8 @@ import org.apache.ratis.util.TimeDuration;
  * follower every 25 ms; this slows that to the heartbeat interval, because a leader is busiest just after another
  * master has failed.
  */
-record HeartbeatPacedDivision(RaftServer.Division whole, Duration heartbeat) implements RaftServer.Division {
-    private record Paced(DivisionProperties whole, TimeDuration heartbeat) implements DivisionProperties {
+record HeartbeatPacedDivision(RaftServer.Division delegate, Duration heartbeat) implements RaftServer.Division {
+    private record Paced(DivisionProperties delegate, TimeDuration heartbeat) implements DivisionProperties {
         @Override
         public TimeDuration minRpcTimeout() {
             return heartbeat.multiply(2);
@@ -32,7 +32,7 @@ record HeartbeatPacedDivision(RaftServer.Division whole, Duration heartbeat) imp
 
         @Override
         public TimeDuration maxRpcTimeout() {
-            return whole.maxRpcTimeout();
+            return delegate.maxRpcTimeout();
         }
 
         @Override
@@ -42,73 +42,73 @@ record HeartbeatPacedDivision(RaftServer.Division whole, Duration heartbeat) imp
 
         @Override
         public TimeDuration rpcSlownessTimeout() {
-            return whole.rpcSlownessTimeout();
+            return delegate.rpcSlownessTimeout();
         }
     }
 
     @Override
     public DivisionProperties properties() {
-        return new Paced(whole.properties(), TimeDuration.valueOf(heartbeat.toMillis(), TimeUnit.MILLISECONDS));
+        return new Paced(delegate.properties(), TimeDuration.valueOf(heartbeat.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     @Override
     public RaftGroupMemberId getMemberId() {
-        return whole.getMemberId();
+        return delegate.getMemberId();
     }
 
     @Override
     public DivisionInfo getInfo() {
-        return whole.getInfo();
+        return delegate.getInfo();
     }
 
     @Override
     public RaftConfiguration getRaftConf() {
-        return whole.getRaftConf();
+        return delegate.getRaftConf();
     }
 
     @Override
     public RaftServer getRaftServer() {
-        return whole.getRaftServer();
+        return delegate.getRaftServer();
     }
 
     @Override
     public RaftServerMetrics getRaftServerMetrics() {
-        return whole.getRaftServerMetrics();
+        return delegate.getRaftServerMetrics();
     }
 
     @Override
     public StateMachine getStateMachine() {
-        return whole.getStateMachine();
+        return delegate.getStateMachine();
     }
 
     @Override
     public RaftLog getRaftLog() {
-        return whole.getRaftLog();
+        return delegate.getRaftLog();
     }
 
     @Override
     public RaftStorage getRaftStorage() {
-        return whole.getRaftStorage();
+        return delegate.getRaftStorage();
     }
 
     @Override
     public Collection<CommitInfoProto> getCommitInfos() {
-        return whole.getCommitInfos();
+        return delegate.getCommitInfos();
     }
 
     @Override
     public RetryCache getRetryCache() {
-        return whole.getRetryCache();
+        return delegate.getRetryCache();
     }
 
     @Override
     public DataStreamMap getDataStreamMap() {
-        return whole.getDataStreamMap();
+        return delegate.getDataStreamMap();
     }
 
     @Override
     public ThreadGroup getThreadGroup() {
-        return whole.getThreadGroup();
+        return delegate.getThreadGroup();
     }
 
     /** Does nothing: the server is closed by its owner. */

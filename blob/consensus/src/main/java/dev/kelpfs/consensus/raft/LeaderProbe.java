@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderProbe implements AutoCloseable {
     private static final int ATTEMPTS = 5;
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final RpcChannels channels;
-    private final Duration callLimit;
+    private final Duration callTimeout;
     private final Consumer<Followed> onProcessGone;
     @GuardedBy("this")
     private @Nullable Followed watched;
@@ -48,9 +48,9 @@ final class LeaderProbe implements AutoCloseable {
      * @param callTimeout how long the leader may take to respond
      * @param onProcessGone called once, on a separate thread, when the watched leader's process has exited
      */
-    LeaderProbe(RpcChannels channels, Duration callLimit, Consumer<Followed> onProcessGone) {
+    LeaderProbe(RpcChannels channels, Duration callTimeout, Consumer<Followed> onProcessGone) {
         this.channels = channels;
-        this.callLimit = callLimit;
+        this.callTimeout = callTimeout;
         this.onProcessGone = onProcessGone;
     }
 
@@ -102,7 +102,7 @@ final class LeaderProbe implements AutoCloseable {
                     onProcessGone.accept(leader);
                     return;
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -117,14 +117,14 @@ final class LeaderProbe implements AutoCloseable {
         try {
             for (InetAddress address : InetAddress.getAllByName(master.host())) {
                 try (Socket socket = new Socket()) {
-                    socket.connect(new InetSocketAddress(address, master.grpcPort()), (int) callLimit.toMillis());
+                    socket.connect(new InetSocketAddress(address, master.grpcPort()), (int) callTimeout.toMillis());
                     return false;
                 } catch (ConnectException refused) {
                     // Try the next address.
                 }
             }
             return true;
-        } catch (IOException unclear) {
+        } catch (IOException inconclusive) {
             return false;
         }
     }

@@ -27,9 +27,9 @@ public final class LeadershipLease<M> {
     private final long nanos;
     private final Map<M, Response> responses = new ConcurrentHashMap<>();
 
-    public LeadershipLease(Ticker ticker, Duration shortestElectionTimeout) {
+    public LeadershipLease(Ticker ticker, Duration minElectionTimeout) {
         this.ticker = ticker;
-        this.nanos = (long) (shortestElectionTimeout.toNanos() * CLOCK_SAFETY);
+        this.nanos = (long) (minElectionTimeout.toNanos() * CLOCK_SAFETY);
     }
 
     /** Returns the current time in nanoseconds, to pass to {@link #responded}. */

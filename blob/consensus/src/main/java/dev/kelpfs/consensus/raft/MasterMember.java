@@ -14,7 +14,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 public record MasterMember(ServerAddress address, String incarnation) {
     private static final char SEPARATOR = '/';
     /** Substitute for colons in ids, which the library uses in JMX names that must not contain colons. */
-    private static final char FOR_COLON = '!';
+    private static final char COLON_SUBSTITUTE = '!';
 
     public MasterMember {
         if (incarnation.isEmpty() || incarnation.indexOf(SEPARATOR) >= 0) {
@@ -31,7 +31,7 @@ public record MasterMember(ServerAddress address, String incarnation) {
         String text = id.toString();
         int separator = text.lastIndexOf(SEPARATOR);
         if (separator < 0) throw new IllegalArgumentException("invalid master id: " + text);
-        return new MasterMember(ServerAddress.parse(text.substring(0, separator).replace(FOR_COLON, ':')), text.substring(separator + 1));
+        return new MasterMember(ServerAddress.parse(text.substring(0, separator).replace(COLON_SUBSTITUTE, ':')), text.substring(separator + 1));
     }
 
     public RaftMember message() {
@@ -39,7 +39,7 @@ public record MasterMember(ServerAddress address, String incarnation) {
     }
 
     RaftPeerId id() {
-        return RaftPeerId.valueOf(address.withBothPorts().replace(':', FOR_COLON) + SEPARATOR + incarnation);
+        return RaftPeerId.valueOf(address.withBothPorts().replace(':', COLON_SUBSTITUTE) + SEPARATOR + incarnation);
     }
 
     RaftPeer peer() {

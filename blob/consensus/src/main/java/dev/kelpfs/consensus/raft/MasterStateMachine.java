@@ -43,7 +43,7 @@ final class MasterStateMachine extends BaseStateMachine {
      * Snapshot bytes worth writing per log entry that the next start avoids replaying. With a million volumes, a
      * snapshot is about 20 MB.
      */
-    private static final long BYTES_FOR_AN_ENTRY = 16 << 10;
+    private static final long SNAPSHOT_BYTES_PER_ENTRY = 16 << 10;
     /** Signals to the library that no snapshot was taken. */
     private static final long NO_SNAPSHOT = -1;
 
@@ -52,7 +52,7 @@ final class MasterStateMachine extends BaseStateMachine {
     private final Consumer<String> onFailure;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
-    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     @GuardedBy("guard")
     private MasterState state = new MasterState();
     /**
@@ -87,11 +87,11 @@ final class MasterStateMachine extends BaseStateMachine {
     }
 
     <T> T read(Function<MasterState, T> reader) {
-        guard.lock();
+        lock.lock();
         try {
             return reader.apply(state);
         } finally {
-            guard.unlock();
+            lock.unlock();
         }
     }
 
@@ -130,11 +130,11 @@ final class MasterStateMachine extends BaseStateMachine {
         latestSnapshot = snapshot;
         if (snapshot == null) return;
         MasterState loaded = MasterState.restore(SnapshotFile.read(disk, snapshot.getFile().getPath()));
-        guard.lock();
+        lock.lock();
         try {
             state = loaded;
         } finally {
-            guard.unlock();
+            lock.unlock();
         }
         setLastAppliedTermIndex(snapshot.getTermIndex());
     }
@@ -151,11 +151,11 @@ final class MasterStateMachine extends BaseStateMachine {
         try {
             if (applyFailed) throw new IOException("an earlier command could not be applied");
             MasterCommand command = MasterCommand.parseFrom(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-            guard.lock();
+            lock.lock();
             try {
                 applied = state.apply(state.appliedIndex() + 1, command);
             } finally {
-                guard.unlock();
+                lock.unlock();
             }
         } catch (InvalidProtocolBufferException unreadable) {
             return fail("log entry " + entry.getIndex() + " is not a valid command: " + unreadable.getMessage(), unreadable);
@@ -174,7 +174,7 @@ final class MasterStateMachine extends BaseStateMachine {
 
     /** Returns whether the number of entries since the last snapshot justifies writing a new one of this size. */
     static boolean isDue(long entries, long snapshotBytes) {
-        return entries >= snapshotBytes / BYTES_FOR_AN_ENTRY;
+        return entries >= snapshotBytes / SNAPSHOT_BYTES_PER_ENTRY;
     }
 
     /**

@@ -28,14 +28,14 @@ public final class Membership {
      * Delay before appending an empty entry to nudge a slow change, because the library often stalls mid-change until
      * another entry arrives. The delay doubles each time, up to {@link #MAX_EMPTY_ENTRY_DELAY}.
      */
-    private static final Duration EMPTY_ENTRY_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_EMPTY_ENTRY_PAUSE = Duration.ofSeconds(1);
+    private static final Duration EMPTY_ENTRY_DELAY = Duration.ofMillis(50);
+    private static final Duration MAX_EMPTY_ENTRY_DELAY = Duration.ofSeconds(1);
     /** Maximum number of such empty entries. By then the quorum must be lost, and more would only fill the log. */
     private static final int MAX_EMPTY_ENTRIES = 60;
 
-    private static final Duration PAUSE = Duration.ofMillis(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
     /** Maximum number of polls for an idle log, because clients may write continuously. */
-    private static final int MAX_PAUSES = 50;
+    private static final int MAX_POLLS = 50;
 
     private final RaftServer server;
     private final RaftGroupId group;
@@ -78,16 +78,16 @@ public final class Membership {
 
     private RaftClientReply awaitReply(CompletableFuture<RaftClientReply> reply) throws IOException {
         try {
-            long pauseMillis = EMPTY_ENTRY_PAUSE.toMillis();
+            long delayMillis = EMPTY_ENTRY_DELAY.toMillis();
             for (int emptyEntries = 0; emptyEntries < MAX_EMPTY_ENTRIES; emptyEntries++) {
                 try {
-                    return reply.get(pauseMillis, TimeUnit.MILLISECONDS);
+                    return reply.get(delayMillis, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException slow) {
                     appendEmpty.run();
                 }
-                if (pauseMillis == LONGEST_EMPTY_ENTRY_PAUSE.toMillis()) continue;
-                pauseMillis = Math.min(2 * pauseMillis, LONGEST_EMPTY_ENTRY_PAUSE.toMillis());
-                if (pauseMillis < LONGEST_EMPTY_ENTRY_PAUSE.toMillis()) continue;
+                if (delayMillis == MAX_EMPTY_ENTRY_DELAY.toMillis()) continue;
+                delayMillis = Math.min(2 * delayMillis, MAX_EMPTY_ENTRY_DELAY.toMillis());
+                if (delayMillis < MAX_EMPTY_ENTRY_DELAY.toMillis()) continue;
                 LOG.info("The membership change is taking a long time; if it does not finish, check that a majority" + " of the masters is up");
             }
             throw new IOException("the membership change did not complete within a minute, but may still do so;" + " make sure that a majority of the masters is up, and check the members with cluster.raft.ps");
@@ -105,10 +105,10 @@ public final class Membership {
      *
      * @throws IOException if it does not become leader within the timeout
      */
-    public void transferTo(MasterMember next, Duration limit) throws IOException {
+    public void transferTo(MasterMember next, Duration timeout) throws IOException {
         awaitIdleLog();
         check(server.transferLeadership(new TransferLeadershipRequest(
-                client, self.id(), group, callIds.incrementAndGet(), next.id(), limit.toMillis())));
+                client, self.id(), group, callIds.incrementAndGet(), next.id(), timeout.toMillis())));
     }
 
     /**
@@ -118,14 +118,14 @@ public final class Membership {
     private void awaitIdleLog() throws IOException {
         RaftServer.Division division = server.getDivision(group);
         long before = -1;
-        for (int i = 0; i < MAX_PAUSES && division.getInfo().isLeader(); i++) {
+        for (int i = 0; i < MAX_POLLS && division.getInfo().isLeader(); i++) {
             long next = nextIndex(division);
             boolean committed = division.getRaftLog().getLastCommittedIndex() == next - 1;
             if (next == before && committed && division.getInfo().isLeaderReady()) return;
             // Two consecutive checks must find everything committed, because a commit index entry follows each commit.
             before = committed ? next : -1;
             try {
-                Thread.sleep(PAUSE.toMillis());
+                Thread.sleep(POLL_INTERVAL.toMillis());
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted during a leadership transfer");

@@ -56,10 +56,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftLog implements StateLog {
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
-    private static final Duration POLL_PAUSE = Duration.ofMillis(100);
-    private static final Duration POLL_PAUSE_AFTER_CHANGE = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration FAST_POLL_TIME = Duration.ofSeconds(2);
-    private static final Duration TRANSFER_LIMIT = Duration.ofMillis(1500);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(1500);
     private static final int WARM_UP_COMMANDS = 20;
 
     static {
@@ -110,10 +110,10 @@ public final class RaftLog implements StateLog {
         this.group = RaftGroupId.valueOf(settings.group());
         this.client = ClientId.valueOf(new UUID(random.nextLong(), random.nextLong()));
         this.state = new MasterStateMachine(disk, this::schedulePoll, this::fail);
-        this.lease = new LeadershipLease<>(ticker, settings.election().shortest());
+        this.lease = new LeadershipLease<>(ticker, settings.election().min());
         this.tolerance = new SilenceTolerance(ticker, settings.election().heartbeat());
         GrpcTransport.Wiring wiring = new GrpcTransport.Wiring(
-                channels, transportService, lease, tolerance, settings.election().longest().plus(settings.election().longest()),
+                channels, transportService, lease, tolerance, settings.election().max().plus(settings.election().max()),
                 settings.election().heartbeat());
         this.server = RaftServer.newBuilder()
                 .setServerId(settings.self().id())
@@ -125,7 +125,7 @@ public final class RaftLog implements StateLog {
                 .build();
         this.division = server.getDivision(group);
         FastElection election = new FastElection(server, division, settings.self().id());
-        this.probe = new LeaderProbe(channels, wiring.callLimit(), gone -> {
+        this.probe = new LeaderProbe(channels, wiring.callTimeout(), gone -> {
             lost = new Lost(gone, ticker.nanos());
             tolerance.leaderIsGone();
             schedulePoll();
@@ -169,8 +169,8 @@ public final class RaftLog implements StateLog {
             for (int i = 0; i < WARM_UP_COMMANDS && leadership instanceof Leadership.Following; i++) {
                 propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance())).exceptionally(_ -> null).join();
             }
-        } catch (IllegalAccessException | RuntimeException hiddenOrClosed) {
-            LOG.debug("Raft log warm-up failed", hiddenOrClosed);
+        } catch (IllegalAccessException | RuntimeException failure) {
+            LOG.debug("Raft log warm-up failed", failure);
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
@@ -183,8 +183,8 @@ public final class RaftLog implements StateLog {
         CompletableFuture<ApplyResult> result = new CompletableFuture<>();
         try {
             server.submitClientRequestAsync(request(command)).whenComplete((reply, failed) -> finish(result, reply, failed));
-        } catch (IOException refused) {
-            result.completeExceptionally(new NotCommittedException(String.valueOf(refused.getMessage()), refused));
+        } catch (IOException rejected) {
+            result.completeExceptionally(new NotCommittedException(String.valueOf(rejected.getMessage()), rejected));
         }
         return result;
     }
@@ -299,7 +299,7 @@ public final class RaftLog implements StateLog {
                 lock.lock();
                 try {
                     if (!changed) {
-                        mayHaveChanged.await((settled ? POLL_PAUSE : POLL_PAUSE_AFTER_CHANGE).toNanos(), TimeUnit.NANOSECONDS);
+                        mayHaveChanged.await((settled ? POLL_INTERVAL : FAST_POLL_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
                     }
                     if (changed) lastChange = ticker.nanos();
                     changed = false;
@@ -403,16 +403,16 @@ public final class RaftLog implements StateLog {
             term = division.getInfo().getCurrentTerm();
             for (MasterMember other : others()) {
                 try {
-                    membership().transferTo(other, TRANSFER_LIMIT);
+                    membership().transferTo(other, TRANSFER_TIMEOUT);
                     return;
-                } catch (IOException notTaken) {
+                } catch (IOException transferFailure) {
                     if (!division.getInfo().isLeader()) return;
-                    reason = other.address() + ": " + notTaken.getMessage();
+                    reason = other.address() + ": " + transferFailure.getMessage();
                 }
             }
             // Retry if the term has changed, which means that the chosen master lost its election and this one was
             // re-elected.
-        } while (division.getInfo().getCurrentTerm() != term && ticker.since(startNanos).compareTo(TRANSFER_LIMIT) < 0);
+        } while (division.getInfo().getCurrentTerm() != term && ticker.since(startNanos).compareTo(TRANSFER_TIMEOUT) < 0);
         LOG.info("Failed to transfer leadership before shutdown; {}", reason);
     }
 }

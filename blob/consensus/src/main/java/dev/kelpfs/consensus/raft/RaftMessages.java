@@ -34,7 +34,7 @@ final class RaftMessages {
             case APPEND_ENTRIES -> server.appendEntries(AppendEntriesRequestProto.parseFrom(body.toByteArray()));
             case INSTALL_SNAPSHOT -> {
                 InstallSnapshotRequestProto snapshot = InstallSnapshotRequestProto.parseFrom(body.toByteArray());
-                requireNames(snapshot.getSnapshotChunk());
+                requireSafeNames(snapshot.getSnapshotChunk());
                 yield server.installSnapshot(snapshot);
             }
             case START_LEADER_ELECTION ->
@@ -46,7 +46,7 @@ final class RaftMessages {
     }
 
     /** Rejects path traversal, because these names are used for files in this master's directory. */
-    private static void requireNames(SnapshotChunkProto part) throws IOException {
+    private static void requireSafeNames(SnapshotChunkProto part) throws IOException {
         boolean isPlain = part.getRequestId().indexOf('/') < 0 && part.getFileChunksList().stream()
                 .flatMap(file -> Arrays.stream(file.getFilename().split("/", -1))).noneMatch(name -> List.of("", ".", "..").contains(name));
         if (!isPlain) throw new IOException("snapshot chunk has an invalid file name");

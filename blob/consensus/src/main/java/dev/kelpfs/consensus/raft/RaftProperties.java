@@ -14,10 +14,10 @@ final class RaftProperties {
      * Number of entries after which a snapshot is considered. This bounds the log size and restart time: a cold JVM
      * needs up to a millisecond per entry.
      */
-    private static final int ENTRIES_BETWEEN_SNAPSHOTS = 128;
-    private static final int SNAPSHOTS_KEPT = 2;
+    private static final int SNAPSHOT_THRESHOLD = 128;
+    private static final int RETAINED_SNAPSHOTS = 2;
     /** Entries retained for lagging followers. A follower that is further behind receives the snapshot. */
-    private static final int ENTRIES_KEPT_FOR_FOLLOWERS = 64;
+    private static final int RETAINED_ENTRIES = 64;
     /** Minimum number of entries to purge at a time. */
     private static final int MIN_PURGED = 32;
     /** The maximum command size, plus headroom for the library's overhead. */
@@ -43,25 +43,25 @@ final class RaftProperties {
         var properties = new org.apache.ratis.conf.RaftProperties();
         properties.set("raft.rpc.type", GrpcRpcType.class.getName());
         RaftServerConfigKeys.setStorageDir(properties, List.of(settings.directory().toFile()));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(settings.election().shortest()));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(settings.election().longest()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(settings.election().min()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(settings.election().max()));
         // Until there is a leader, this timeout also bounds the wait for votes. If it were too short for a response,
         // elections would never end.
         boolean alone = settings.alone();
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(alone ? ALONE_TIMEOUT : settings.election().shortest()));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(alone ? ALONE_TIMEOUT : settings.election().min()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties,
-                time(alone ? ALONE_TIMEOUT.plus(ALONE_TIMEOUT) : settings.election().longest()));
+                time(alone ? ALONE_TIMEOUT.plus(ALONE_TIMEOUT) : settings.election().max()));
         // Otherwise the library permanently closes its server after a one-minute pause, such as a host suspend.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, ENTRIES_BETWEEN_SNAPSHOTS);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, SNAPSHOT_THRESHOLD);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-        RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, SNAPSHOTS_KEPT);
+        RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, RETAINED_SNAPSHOTS);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, ENTRIES_KEPT_FOR_FOLLOWERS);
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, RETAINED_ENTRIES);
         RaftServerConfigKeys.Log.setPurgeGap(properties, MIN_PURGED);
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(SEGMENT));

@@ -36,7 +36,7 @@ public record RaftSettings(
      * @param heartbeat the maximum interval between a leader's calls to a follower; capped at a third of {@code min},
      *     so that one or two calls may be late
      */
-    public record ElectionTimeout(Duration shortest, Duration longest, Duration heartbeat) {
+    public record ElectionTimeout(Duration min, Duration max, Duration heartbeat) {
         /** SeaweedFS's heartbeat interval, used if the timeout allows it. */
         private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
@@ -44,22 +44,22 @@ public record RaftSettings(
         public static final ElectionTimeout DEFAULT = ElectionTimeout.from(Duration.ofMillis(300));
 
         private static final long MIN_MILLIS = 50;
-        private static final int CALLS = 3;
+        private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
         public ElectionTimeout {
-            if (shortest.toMillis() < MIN_MILLIS || shortest.compareTo(longest) >= 0) {
-                throw new IllegalArgumentException("election timeout must be a range starting at " + MIN_MILLIS + " ms or more, got " + shortest + " to " + longest);
+            if (min.toMillis() < MIN_MILLIS || min.compareTo(max) >= 0) {
+                throw new IllegalArgumentException("election timeout must be a range starting at " + MIN_MILLIS + " ms or more, got " + min + " to " + max);
             }
             if (heartbeat.toMillis() < 1) {
                 throw new IllegalArgumentException("heartbeat interval must be at least 1 ms, got " + heartbeat);
             }
-            Duration limit = Duration.ofNanos(shortest.toNanos() / CALLS);
+            Duration limit = Duration.ofNanos(min.toNanos() / HEARTBEATS_PER_TIMEOUT);
             if (heartbeat.compareTo(limit) > 0) heartbeat = limit;
         }
 
         /** Returns the range from the given time to twice that time, which is how SeaweedFS interprets its flag. */
-        public static ElectionTimeout from(Duration shortest) {
-            return new ElectionTimeout(shortest, shortest.plus(shortest), HEARTBEAT);
+        public static ElectionTimeout from(Duration min) {
+            return new ElectionTimeout(min, min.plus(min), HEARTBEAT);
         }
 
         /**
@@ -68,7 +68,7 @@ public record RaftSettings(
          * @param interval at least 1 ms
          */
         public ElectionTimeout withHeartbeat(Duration interval) {
-            return new ElectionTimeout(shortest, longest, interval);
+            return new ElectionTimeout(min, max, interval);
         }
     }
 }

@@ -42,33 +42,33 @@ public final class RaftTransportService extends RaftTransportImplBase {
     }
 
     @Override
-    public void exchange(RaftMessage request, StreamObserver<RaftMessage> answer) {
+    public void exchange(RaftMessage request, StreamObserver<RaftMessage> responseObserver) {
         RaftServerProtocol server = raftServer;
         if (server == null) {
-            answer.onError(Status.UNAVAILABLE.withDescription("this master has not joined a Raft group yet").asRuntimeException());
+            responseObserver.onError(Status.UNAVAILABLE.withDescription("this master has not joined a Raft group yet").asRuntimeException());
             return;
         }
         // With a cancel handler, gRPC drops the response to a cancelled call instead of throwing.
-        if (answer instanceof ServerCallStreamObserver<RaftMessage> call) call.setOnCancelHandler(() -> { });
+        if (responseObserver instanceof ServerCallStreamObserver<RaftMessage> call) call.setOnCancelHandler(() -> { });
         try {
-            threads.execute(() -> serve(server, request, answer));
+            threads.execute(() -> serve(server, request, responseObserver));
         } catch (RejectedExecutionException busy) {
-            answer.onError(Status.UNAVAILABLE.withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
+            responseObserver.onError(Status.UNAVAILABLE.withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
                     .asRuntimeException());
         }
     }
 
-    private static void serve(RaftServerProtocol server, RaftMessage request, StreamObserver<RaftMessage> answer) {
+    private static void serve(RaftServerProtocol server, RaftMessage request, StreamObserver<RaftMessage> responseObserver) {
         RaftMessage reply;
         try {
             reply = RaftMessages.serve(server, request);
-        } catch (IOException | RuntimeException refused) {
+        } catch (IOException | RuntimeException rejected) {
             // The sender belongs to another cluster, or this server is still starting. The sender logs the rejection
             // and retries.
-            answer.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(refused.getMessage())).asRuntimeException());
+            responseObserver.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(rejected.getMessage())).asRuntimeException());
             return;
         }
-        answer.onNext(reply);
-        answer.onCompleted();
+        responseObserver.onNext(reply);
+        responseObserver.onCompleted();
     }
 }

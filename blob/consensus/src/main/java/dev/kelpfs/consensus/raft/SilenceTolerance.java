@@ -35,14 +35,14 @@ final class SilenceTolerance implements AutoCloseable {
     private final Ticker ticker;
     private final Duration heartbeat;
     private final AtomicReference<ElectionDelay> delay = new AtomicReference<>(ElectionDelay.NONE);
-    private final Map<RaftPeerId, Called> followers = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, FollowerState> followers = new ConcurrentHashMap<>();
     /** A platform thread, so that busy virtual threads cannot starve it. */
     private final Thread thread = Thread.ofPlatform().daemon().name("kelp-raft-silence").unstarted(this::run);
-    private volatile @Nullable Heard heard;
+    private volatile @Nullable LastHeartbeat lastHeartbeat;
     private volatile @Nullable RaftServerProtocol server;
 
     /** The last message from a leader, without its entries. */
-    private record Heard(AppendEntriesRequestProto message, long nanos) {
+    private record LastHeartbeat(AppendEntriesRequestProto message, long nanos) {
         boolean isSameLeader(AppendEntriesRequestProto other) {
             return message.getLeaderTerm() == other.getLeaderTerm()
                     && message.getServerRequest().getRequestorId().equals(other.getServerRequest().getRequestorId());
@@ -50,12 +50,12 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     /** The call state of one of this master's followers. */
-    private static final class Called {
+    private static final class FollowerState {
         private final FollowerInfo info;
         private volatile long respondedNanos;
         private volatile boolean isCalling;
 
-        private Called(FollowerInfo info, long now) {
+        private FollowerState(FollowerInfo info, long now) {
             this.info = info;
             this.respondedNanos = now;
         }
@@ -83,22 +83,22 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     /** Registers a follower when this master becomes the leader. */
-    void leads(FollowerInfo follower) {
+    void addFollower(FollowerInfo follower) {
         // Otherwise the library sends an empty heartbeat first, and waits for the response before sending the term's
         // first entry.
         follower.updateLastRpcResponseTime();
-        followers.put(follower.getId(), new Called(follower, ticker.nanos()));
+        followers.put(follower.getId(), new FollowerState(follower, ticker.nanos()));
     }
 
     /** Records that a call to a follower has started. */
-    void calls(RaftPeerId follower) {
-        Called called = followers.get(follower);
+    void callStarted(RaftPeerId follower) {
+        FollowerState called = followers.get(follower);
         if (called != null) called.isCalling = true;
     }
 
     /** Records that a call to a follower has finished. */
     void called(RaftPeerId follower, boolean hasResponded) {
-        Called called = followers.get(follower);
+        FollowerState called = followers.get(follower);
         if (called == null) return;
         called.isCalling = false;
         if (hasResponded) called.respondedNanos = ticker.nanos();
@@ -111,11 +111,11 @@ final class SilenceTolerance implements AutoCloseable {
 
     /** Records that the leader's process has exited, so there is no reason to delay. */
     void leaderIsGone() {
-        heard = null;
+        lastHeartbeat = null;
     }
 
     private void paused(Duration pause) {
-        if (pause.compareTo(ElectionDelay.SHORTEST_PAUSE) >= 0) change(before -> before.afterPause(pause, ticker.nanos()));
+        if (pause.compareTo(ElectionDelay.MIN_PAUSE) >= 0) change(before -> before.afterPause(pause, ticker.nanos()));
     }
 
     private void change(UnaryOperator<ElectionDelay> next) {
@@ -128,37 +128,37 @@ final class SilenceTolerance implements AutoCloseable {
 
     private void run() {
         try {
-            while (true) turn();
+            while (true) tick();
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Sleeps for one heartbeat interval, then performs any work that is due. */
-    void turn() throws InterruptedException {
+    void tick() throws InterruptedException {
         long start = ticker.nanos();
         ticker.sleep(heartbeat);
         paused(ticker.since(start).minus(heartbeat));
         Duration tolerated = Objects.requireNonNull(delay.get()).at(ticker.nanos());
         if (tolerated.isZero()) return;
         repeatHeartbeat(tolerated);
-        followers.values().forEach(follower -> excuse(follower, tolerated));
+        followers.values().forEach(follower -> markResponsive(follower, tolerated));
     }
 
     private void repeatHeartbeat(Duration tolerated) {
-        Heard last = heard;
+        LastHeartbeat last = lastHeartbeat;
         RaftServerProtocol known = server;
         if (last == null || known == null) return;
         Duration silence = ticker.since(last.nanos);
         if (silence.compareTo(heartbeat) < 0 || silence.compareTo(tolerated) >= 0) return;
         try {
-            if (known.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && heard == last) heard = null;
+            if (known.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && lastHeartbeat == last) lastHeartbeat = null;
         } catch (IOException | RuntimeException stopping) {
             LOG.debug("Replayed heartbeat was rejected: {}", stopping.getMessage());
         }
     }
 
-    private void excuse(Called follower, Duration tolerated) {
+    private void markResponsive(FollowerState follower, Duration tolerated) {
         if (follower.isCalling && ticker.since(follower.respondedNanos).compareTo(tolerated) < 0) follower.info.updateLastRpcResponseTime();
     }
 
@@ -169,34 +169,34 @@ final class SilenceTolerance implements AutoCloseable {
 
     /** Records messages from the leader. */
     private final class Watched implements RaftServerProtocol {
-        private final RaftServerProtocol whole;
+        private final RaftServerProtocol delegate;
 
-        private Watched(RaftServerProtocol whole) {
-            this.whole = whole;
+        private Watched(RaftServerProtocol delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-            Heard last = heard;
+            LastHeartbeat last = lastHeartbeat;
             if (last != null && last.isSameLeader(request)) paused(ticker.since(last.nanos).minus(heartbeat));
-            AppendEntriesReplyProto reply = whole.appendEntries(request);
-            if (reply.getResult() != AppendResult.NOT_LEADER) heard = new Heard(request.toBuilder().clearEntries().build(), ticker.nanos());
+            AppendEntriesReplyProto reply = delegate.appendEntries(request);
+            if (reply.getResult() != AppendResult.NOT_LEADER) lastHeartbeat = new LastHeartbeat(request.toBuilder().clearEntries().build(), ticker.nanos());
             return reply;
         }
 
         @Override
         public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-            return whole.requestVote(request);
+            return delegate.requestVote(request);
         }
 
         @Override
         public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-            return whole.installSnapshot(request);
+            return delegate.installSnapshot(request);
         }
 
         @Override
         public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) throws IOException {
-            return whole.startLeaderElection(request);
+            return delegate.startLeaderElection(request);
         }
     }
 }

@@ -18,8 +18,8 @@ public sealed interface ApplyResult {
     record MastersChanged() implements ApplyResult {}
 
     /** The administrator's repair instructions were applied. */
-    record RepairsInstructed() implements ApplyResult {}
+    record RepairsUpdated() implements ApplyResult {}
 
     /** The command is invalid in the current state and changed nothing. */
-    record Refused(String reason) implements ApplyResult {}
+    record Rejected(String reason) implements ApplyResult {}
 }

@@ -45,11 +45,11 @@ public final class ChecksummedFile {
      * @throws CorruptStateException if the file is corrupt; a crash cannot be the cause, because the file is never
      *     modified in place
      */
-    public static ByteBuffer read(Disk disk, Path path, long magic, String what) throws IOException {
+    public static ByteBuffer read(Disk disk, Path path, long magic, String description) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
             ByteBuffer content = LogFile.readAll(file, path);
             if (content.limit() < HEADER_BYTES || content.getLong(0) != magic) {
-                throw new CorruptStateException(path, 0, "this is not " + what);
+                throw new CorruptStateException(path, 0, "this is not " + description);
             }
             if (content.getInt(8) != VERSION) {
                 throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format " + VERSION + "; run the release that wrote it, or a newer one");

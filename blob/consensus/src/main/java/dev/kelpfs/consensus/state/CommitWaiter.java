@@ -15,14 +15,14 @@ public final class CommitWaiter {
      * @param failure the prefix for error messages, describing the failed operation
      * @throws IOException if the command was not committed or was rejected; the message starts with {@code failure}
      */
-    public static ApplyResult now(StateLog log, MasterCommand command, String failure) throws IOException {
+    public static ApplyResult commit(StateLog log, MasterCommand command, String failure) throws IOException {
         try {
             ApplyResult applied = log.propose(command).get();
-            if (applied instanceof ApplyResult.Refused(var reason)) throw new IOException(failure + ": " + reason);
+            if (applied instanceof ApplyResult.Rejected(var reason)) throw new IOException(failure + ": " + reason);
             return applied;
         } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof NotCommittedException refused) {
-                throw new IOException(failure + ": " + refused.getMessage(), refused);
+            if (failed.getCause() instanceof NotCommittedException notCommitted) {
+                throw new IOException(failure + ": " + notCommitted.getMessage(), notCommitted);
             }
             throw new IOException(failure, failed);
         } catch (InterruptedException interrupted) {

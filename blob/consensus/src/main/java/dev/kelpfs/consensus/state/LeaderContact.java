@@ -15,7 +15,7 @@ public enum LeaderContact {
 
     private static final int LATE_HEARTBEATS = 5;
     private static final int SILENT_HEARTBEATS = 10;
-    private static final Duration SILENT_AT_LEAST = Duration.ofSeconds(2);
+    private static final Duration MIN_SILENCE = Duration.ofSeconds(2);
 
     private final String text;
 
@@ -24,7 +24,7 @@ public enum LeaderContact {
     }
 
     /** Returns the label for status pages; empty for {@link #UNKNOWN}. */
-    public String words() {
+    public String label() {
         return text;
     }
 
@@ -44,9 +44,9 @@ public enum LeaderContact {
         if (leads) return LEADS;
         if (silentFor.isEmpty()) return UNKNOWN;
         Duration silent = silentFor.get();
-        Duration longest = Duration.ofNanos(heartbeat.toNanos() * SILENT_HEARTBEATS);
-        if (longest.compareTo(SILENT_AT_LEAST) < 0) longest = SILENT_AT_LEAST;
-        if (silent.compareTo(longest) > 0) return SILENT;
+        Duration threshold = Duration.ofNanos(heartbeat.toNanos() * SILENT_HEARTBEATS);
+        if (threshold.compareTo(MIN_SILENCE) < 0) threshold = MIN_SILENCE;
+        if (silent.compareTo(threshold) > 0) return SILENT;
         return silent.compareTo(Duration.ofNanos(heartbeat.toNanos() * LATE_HEARTBEATS)) >= 0 ? LATE : OK;
     }
 }

@@ -42,13 +42,13 @@ public final class LocalLog implements StateLog {
     private static final Proposal CLOSE = new Proposal(MasterCommand.getDefaultInstance(), new CompletableFuture<>());
 
     private final SingleMasterFiles files;
-    private final boolean tailWasCut;
+    private final boolean tailTruncated;
     private final long compactBytes;
     private final BlockingQueue<Proposal> queue = new ArrayBlockingQueue<>(QUEUE_LIMIT);
     private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
     private final Thread writer;
 
-    private final ReentrantLock stateGuard = new ReentrantLock();
+    private final ReentrantLock stateLock = new ReentrantLock();
     /** Modified only by the writer. Guarded by {@code stateLock}. */
     private final MasterState state;
 
@@ -61,7 +61,7 @@ public final class LocalLog implements StateLog {
     private LocalLog(SingleMasterFiles.Loaded loaded, long compactBytes) {
         this.files = loaded.files();
         this.state = loaded.state();
-        this.tailWasCut = loaded.tailWasCut();
+        this.tailTruncated = loaded.tailTruncated();
         this.compactBytes = compactBytes;
         this.writer = Thread.ofPlatform().name("kelp-master-log").daemon().unstarted(this::write);
     }
@@ -79,7 +79,7 @@ public final class LocalLog implements StateLog {
 
     static LocalLog open(Disk disk, Path directory, Ticker ticker, String owner, long compactBytes) throws IOException {
         disk.createPrivateDirectory(directory);
-        DiskLock lock = StateLock.take(disk, directory, ticker, owner);
+        DiskLock lock = StateLock.acquire(disk, directory, ticker, owner);
         try {
             return open(disk, directory, lock, compactBytes);
         } catch (IOException | RuntimeException failed) {
@@ -114,8 +114,8 @@ public final class LocalLog implements StateLog {
     }
 
     /** Returns whether a torn write was truncated from the end of the log. It may have held the last id reservation. */
-    public boolean tailWasCut() {
-        return tailWasCut;
+    public boolean tailTruncated() {
+        return tailTruncated;
     }
 
     @Override
@@ -123,25 +123,25 @@ public final class LocalLog implements StateLog {
         Optional<NotCommittedException> tooLarge = StateLog.tooLarge(command);
         if (tooLarge.isPresent()) return CompletableFuture.failedFuture(tooLarge.get());
         Proposal proposal = new Proposal(command, new CompletableFuture<>());
-        String refusal;
+        String rejection;
         synchronized (queue) {
-            refusal = switch (leadership) {
+            rejection = switch (leadership) {
                 case Leadership.Leading _ -> queue.offer(proposal) ? "" : QUEUE_LIMIT + " commands are already queued for the disk";
                 case Leadership.Following _ -> "this master is not the leader";
                 case Leadership.Failed(var _, var reason) -> reason;
             };
         }
-        if (!refusal.isEmpty()) proposal.result.completeExceptionally(new NotCommittedException(refusal));
+        if (!rejection.isEmpty()) proposal.result.completeExceptionally(new NotCommittedException(rejection));
         return proposal.result;
     }
 
     @Override
     public <T> T read(Function<MasterState, T> reader) {
-        stateGuard.lock();
+        stateLock.lock();
         try {
             return reader.apply(state);
         } finally {
-            stateGuard.unlock();
+            stateLock.unlock();
         }
     }
 
@@ -207,11 +207,11 @@ public final class LocalLog implements StateLog {
     }
 
     private ApplyResult apply(long index, MasterCommand command) throws UnknownVersionException {
-        stateGuard.lock();
+        stateLock.lock();
         try {
             return state.apply(index, command);
         } finally {
-            stateGuard.unlock();
+            stateLock.unlock();
         }
     }
 
@@ -226,14 +226,14 @@ public final class LocalLog implements StateLog {
      *
      * @return the queued commands, if they are to be dropped
      */
-    private List<Proposal> stopAccepting(String reason, boolean giveUp) {
+    private List<Proposal> stopAccepting(String reason, boolean dropQueued) {
         List<Proposal> waiting = new ArrayList<>();
         synchronized (listeners) {
             boolean first;
             synchronized (queue) {
                 first = leadership instanceof Leadership.Leading;
                 if (first) leadership = new Leadership.Failed(TERM, reason);
-                if (giveUp) queue.drainTo(waiting);
+                if (dropQueued) queue.drainTo(waiting);
             }
             if (first) listeners.forEach(listener -> listener.accept(leadership));
         }

@@ -43,7 +43,7 @@ final class LogFile implements Closeable {
     }
 
     /** An open log and its content. {@code tailTruncated} is true if a torn write was removed from its end. */
-    record Opened(LogFile log, long firstIndex, List<LogBatch> batches, boolean tailWasCut) {}
+    record Opened(LogFile log, long firstIndex, List<LogBatch> batches, boolean tailTruncated) {}
 
     /** Creates an empty log starting at the given index, atomically replacing any existing log. */
     static LogFile create(Disk disk, Path path, long firstIndex) throws IOException {
@@ -86,16 +86,16 @@ final class LogFile implements Closeable {
                 expected += batch.get().commands().size();
                 at += LogBatch.bytesAt(content, at);
             }
-            boolean cut = at < content.limit();
-            if (cut) cutTail(file, path, content, at);
-            return new Opened(new LogFile(file, at), firstIndex, batches, cut);
+            boolean truncated = at < content.limit();
+            if (truncated) truncateTail(file, path, content, at);
+            return new Opened(new LogFile(file, at), firstIndex, batches, truncated);
         } catch (IOException | RuntimeException failed) {
             closeAfter(file, failed);
             throw failed;
         }
     }
 
-    private static void cutTail(DiskFile file, Path path, ByteBuffer content, int at) throws IOException {
+    private static void truncateTail(DiskFile file, Path path, ByteBuffer content, int at) throws IOException {
         if (LogBatch.anyAfter(content, at)) throw new CorruptStateException(path, at, "unreadable commands are followed by intact ones");
         file.truncate(at);
         file.sync();

@@ -29,16 +29,16 @@ public final class MasterState {
     static final int FIRST_VERSION = 1;
 
     /** The largest key that can be reserved, so that a key plus a count never overflows. */
-    public static final long LARGEST_KEY = Long.MAX_VALUE;
+    public static final long MAX_KEY = Long.MAX_VALUE;
 
     /** The largest volume id that can be reserved. */
-    public static final long LARGEST_VOLUME_ID = 0xffff_fffeL;
+    public static final long MAX_VOLUME_ID = 0xffff_fffeL;
 
     /**
      * Maximum size of the list of removed masters, which is kept forever. Administrators never remove this many
      * manually.
      */
-    private static final int MAX_TAKEN_OUT = 1000;
+    private static final int MAX_REMOVED_MASTERS = 1000;
 
     /** Maximum number of individually postponed repairs. */
     private static final int MAX_POSTPONED = 1000;
@@ -49,7 +49,7 @@ public final class MasterState {
     private long highestVolumeId;
     private final Registry registry = new Registry();
     private final FilerRegistry filers = new FilerRegistry();
-    private final NavigableSet<String> mastersTakenOut = new TreeSet<>();
+    private final NavigableSet<String> removedMasters = new TreeSet<>();
     private RepairInstructions repairs = RepairInstructions.getDefaultInstance();
 
     /** Creates an empty state. */
@@ -72,7 +72,7 @@ public final class MasterState {
         snapshot.getShardsList().forEach(state.registry::put);
         snapshot.getMissingList().forEach(state.registry::put);
         snapshot.getFilersList().forEach(state.filers::put);
-        state.mastersTakenOut.addAll(snapshot.getMastersTakenOutList());
+        state.removedMasters.addAll(snapshot.getMastersTakenOutList());
         state.repairs = snapshot.getRepairs();
         return state;
     }
@@ -89,14 +89,14 @@ public final class MasterState {
         }
         UnknownVersionException.check("command " + index, command.getVersion());
         ApplyResult applied = switch (command.getChangeCase()) {
-            case FOUND_CLUSTER -> found(command.getFoundCluster().getClusterId());
+            case FOUND_CLUSTER -> createCluster(command.getFoundCluster().getClusterId());
             case RESERVE_KEYS -> reserve(command.getReserveKeys());
             case RESERVE_VOLUME_IDS -> reserve(command.getReserveVolumeIds());
             case CHANGE_REGISTRY -> change(command.getChangeRegistry());
             case CHANGE_MASTERS -> change(command.getChangeMasters());
             case INSTRUCT_REPAIRS -> instruct(command.getInstructRepairs());
             // Newer releases only add change types under a higher version, so this command is empty.
-            case CHANGE_NOT_SET -> new ApplyResult.Refused("the command is empty");
+            case CHANGE_NOT_SET -> new ApplyResult.Rejected("the command is empty");
         };
         appliedIndex = index;
         return applied;
@@ -114,7 +114,7 @@ public final class MasterState {
                 .addAllReplicas(registry.replicas())
                 .addAllShards(registry.shards())
                 .addAllMissing(registry.missing())
-                .addAllMastersTakenOut(mastersTakenOut)
+                .addAllMastersTakenOut(removedMasters)
                 .addAllFilers(filers.all());
         if (!repairs.equals(RepairInstructions.getDefaultInstance())) snapshot.setRepairs(repairs);
         return snapshot.build();
@@ -152,7 +152,7 @@ public final class MasterState {
 
     /** Returns whether an administrator removed this master and has not re-added it. */
     public boolean isRemoved(ServerAddress master) {
-        return mastersTakenOut.contains(master.http());
+        return removedMasters.contains(master.http());
     }
 
     /** Returns the administrators' instructions for automatic repair. */
@@ -160,27 +160,27 @@ public final class MasterState {
         return repairs;
     }
 
-    private ApplyResult found(String requested) {
-        if (requested.isEmpty()) return new ApplyResult.Refused("cluster id must not be empty");
+    private ApplyResult createCluster(String requested) {
+        if (requested.isEmpty()) return new ApplyResult.Rejected("cluster id must not be empty");
         if (clusterId.isEmpty()) clusterId = requested;
         return new ApplyResult.Founded(clusterId);
     }
 
     private ApplyResult reserve(ReserveKeys requested) {
         long count = requested.getCount();
-        if (count <= 0) return new ApplyResult.Refused("key count must be positive, got " + Long.toUnsignedString(count));
-        if (requested.getFloor() < 0) return new ApplyResult.Refused("keys above 2^63 cannot be allocated");
+        if (count <= 0) return new ApplyResult.Rejected("key count must be positive, got " + Long.toUnsignedString(count));
+        if (requested.getFloor() < 0) return new ApplyResult.Rejected("keys above 2^63 cannot be allocated");
         long base = Math.max(highestKey, requested.getFloor());
-        if (base > LARGEST_KEY - count) return new ApplyResult.Refused("cannot reserve " + count + " keys above " + base + ": the key space is exhausted");
+        if (base > MAX_KEY - count) return new ApplyResult.Rejected("cannot reserve " + count + " keys above " + base + ": the key space is exhausted");
         highestKey = base + count;
         return new ApplyResult.KeysReserved(base + 1, count);
     }
 
     private ApplyResult reserve(ReserveVolumeIds requested) {
         int count = requested.getCount();
-        if (count <= 0) return new ApplyResult.Refused("volume id count must be positive, got " + count);
+        if (count <= 0) return new ApplyResult.Rejected("volume id count must be positive, got " + count);
         long base = Math.max(highestVolumeId, Integer.toUnsignedLong(requested.getFloor()));
-        if (base + count > LARGEST_VOLUME_ID) return new ApplyResult.Refused("cannot reserve " + count + " volume ids above " + base + ": the id space is exhausted");
+        if (base + count > MAX_VOLUME_ID) return new ApplyResult.Rejected("cannot reserve " + count + " volume ids above " + base + ": the id space is exhausted");
         highestVolumeId = base + count;
         return new ApplyResult.VolumeIdsReserved(base + 1, count);
     }
@@ -197,19 +197,19 @@ public final class MasterState {
     }
 
     private ApplyResult change(ChangeMasters change) {
-        if (mastersTakenOut.size() + change.getTakenOutCount() > MAX_TAKEN_OUT) {
-            return new ApplyResult.Refused(MAX_TAKEN_OUT + " masters have already been removed; re-add those that are expected to return");
+        if (removedMasters.size() + change.getTakenOutCount() > MAX_REMOVED_MASTERS) {
+            return new ApplyResult.Rejected(MAX_REMOVED_MASTERS + " masters have already been removed; re-add those that are expected to return");
         }
-        mastersTakenOut.addAll(change.getTakenOutList());
-        change.getLetInList().forEach(mastersTakenOut::remove);
+        removedMasters.addAll(change.getTakenOutList());
+        change.getLetInList().forEach(removedMasters::remove);
         return new ApplyResult.MastersChanged();
     }
 
     private ApplyResult instruct(RepairInstructions requested) {
         if (requested.getPostponedCount() > MAX_POSTPONED) {
-            return new ApplyResult.Refused(MAX_POSTPONED + " repairs are already postponed; pause all repairs instead");
+            return new ApplyResult.Rejected(MAX_POSTPONED + " repairs are already postponed; pause all repairs instead");
         }
         repairs = requested;
-        return new ApplyResult.RepairsInstructed();
+        return new ApplyResult.RepairsUpdated();
     }
 }

@@ -23,50 +23,50 @@ final class NodeVolumes<T> {
      *
      * @param singleton a one-element list of the node's id, shared by all volumes that only this node holds
      */
-    private record OfNode<T>(List<String> alone, SortedVolumeMap<T> volumes) {}
+    private record NodeEntry<T>(List<String> singleton, SortedVolumeMap<T> volumes) {}
 
-    private final NavigableMap<String, OfNode<T>> byNode = new TreeMap<>();
+    private final NavigableMap<String, NodeEntry<T>> byNode = new TreeMap<>();
     /** Sorted node ids by volume id; the inverse of {@link #byNode}. */
     private final VolumeMap<List<String>> holders = new VolumeMap<>();
 
     /** Expands the stored value for a node and volume into its full form. */
     @FunctionalInterface
-    interface Form<T, F> {
+    interface Expander<T, F> {
         F of(String nodeId, int volumeId, T held);
     }
 
     int count(String nodeId) {
-        OfNode<T> ofNode = byNode.get(nodeId);
-        return ofNode == null ? 0 : ofNode.volumes.size();
+        NodeEntry<T> entry = byNode.get(nodeId);
+        return entry == null ? 0 : entry.volumes.size();
     }
 
-    <F> Collection<F> of(String nodeId, Form<T, F> form) {
-        OfNode<T> ofNode = byNode.get(nodeId);
-        if (ofNode == null) return List.of();
-        List<F> all = new ArrayList<>(ofNode.volumes.size());
-        add(ofNode, form, all);
+    <F> Collection<F> of(String nodeId, Expander<T, F> expander) {
+        NodeEntry<T> entry = byNode.get(nodeId);
+        if (entry == null) return List.of();
+        List<F> all = new ArrayList<>(entry.volumes.size());
+        add(entry, expander, all);
         return all;
     }
 
     /** Visits each of a node's volumes with its stored value. */
     void forEach(String nodeId, BiConsumer<Integer, T> visitor) {
-        OfNode<T> ofNode = byNode.get(nodeId);
-        if (ofNode == null) return;
-        int[] ids = ofNode.volumes.ids();
-        List<T> held = ofNode.volumes.values();
+        NodeEntry<T> entry = byNode.get(nodeId);
+        if (entry == null) return;
+        int[] ids = entry.volumes.ids();
+        List<T> held = entry.volumes.values();
         for (int i = 0; i < ids.length; i++) visitor.accept(ids[i], held.get(i));
     }
 
-    private static <T, F> void add(OfNode<T> ofNode, Form<T, F> form, List<F> all) {
-        String nodeId = ofNode.alone.getFirst();
-        int[] ids = ofNode.volumes.ids();
-        List<T> held = ofNode.volumes.values();
-        for (int i = 0; i < ids.length; i++) all.add(form.of(nodeId, ids[i], held.get(i)));
+    private static <T, F> void add(NodeEntry<T> entry, Expander<T, F> expander, List<F> all) {
+        String nodeId = entry.singleton.getFirst();
+        int[] ids = entry.volumes.ids();
+        List<T> held = entry.volumes.values();
+        for (int i = 0; i < ids.length; i++) all.add(expander.of(nodeId, ids[i], held.get(i)));
     }
 
     Optional<T> find(String nodeId, int volumeId) {
-        OfNode<T> ofNode = byNode.get(nodeId);
-        return ofNode == null ? Optional.empty() : Optional.ofNullable(ofNode.volumes.get(volumeId));
+        NodeEntry<T> entry = byNode.get(nodeId);
+        return entry == null ? Optional.empty() : Optional.ofNullable(entry.volumes.get(volumeId));
     }
 
     /** Returns the sorted ids of the nodes that hold a volume. */
@@ -75,45 +75,45 @@ final class NodeVolumes<T> {
         return known == null ? List.of() : known;
     }
 
-    <F> List<F> all(Form<T, F> form) {
+    <F> List<F> all(Expander<T, F> expander) {
         List<F> all = new ArrayList<>();
-        byNode.values().forEach(ofNode -> add(ofNode, form, all));
+        byNode.values().forEach(entry -> add(entry, expander, all));
         return all;
     }
 
     void put(String nodeId, int volumeId, T held) {
-        OfNode<T> ofNode = byNode.computeIfAbsent(nodeId, id -> new OfNode<>(List.of(id), new SortedVolumeMap<>()));
-        ofNode.volumes.put(volumeId, held);
+        NodeEntry<T> entry = byNode.computeIfAbsent(nodeId, id -> new NodeEntry<>(List.of(id), new SortedVolumeMap<>()));
+        entry.volumes.put(volumeId, held);
         List<String> known = holders.get(volumeId);
         if (known == null) {
-            holders.put(volumeId, ofNode.alone);
+            holders.put(volumeId, entry.singleton);
         } else if (!known.contains(nodeId)) {
             List<String> more = new ArrayList<>(known);
-            more.add(ofNode.alone.getFirst());
+            more.add(entry.singleton.getFirst());
             more.sort(null);
             holders.put(volumeId, List.copyOf(more));
         }
     }
 
     void remove(String nodeId, int volumeId) {
-        OfNode<T> ofNode = byNode.get(nodeId);
-        if (ofNode == null || !ofNode.volumes.contains(volumeId)) return;
-        ofNode.volumes.remove(volumeId);
-        if (ofNode.volumes.size() == 0) byNode.remove(nodeId);
+        NodeEntry<T> entry = byNode.get(nodeId);
+        if (entry == null || !entry.volumes.contains(volumeId)) return;
+        entry.volumes.remove(volumeId);
+        if (entry.volumes.size() == 0) byNode.remove(nodeId);
         removeHolder(nodeId, volumeId);
     }
 
     private void removeHolder(String nodeId, int volumeId) {
         List<String> left = new ArrayList<>(holders(volumeId));
         left.remove(nodeId);
-        @Nullable OfNode<T> last = left.size() == 1 ? byNode.get(left.getFirst()) : null;
+        @Nullable NodeEntry<T> last = left.size() == 1 ? byNode.get(left.getFirst()) : null;
         if (left.isEmpty()) holders.remove(volumeId);
-        else holders.put(volumeId, last == null ? List.copyOf(left) : last.alone);
+        else holders.put(volumeId, last == null ? List.copyOf(left) : last.singleton);
     }
 
     void removeAll(String nodeId) {
-        OfNode<T> ofNode = byNode.remove(nodeId);
-        if (ofNode == null) return;
-        for (int volumeId : ofNode.volumes.ids()) removeHolder(nodeId, volumeId);
+        NodeEntry<T> entry = byNode.remove(nodeId);
+        if (entry == null) return;
+        for (int volumeId : entry.volumes.ids()) removeHolder(nodeId, volumeId);
     }
 }

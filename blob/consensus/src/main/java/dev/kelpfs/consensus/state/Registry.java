@@ -124,7 +124,7 @@ public final class Registry {
     }
 
     /** Returns the ids of the nodes that have a volume's files but do not serve it. */
-    public Collection<String> refusing(int volumeId) {
+    public Collection<String> unservedOn(int volumeId) {
         return unserved.holders(volumeId);
     }
 

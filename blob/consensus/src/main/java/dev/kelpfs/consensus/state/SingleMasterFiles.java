@@ -28,7 +28,7 @@ final class SingleMasterFiles implements Closeable {
     }
 
     /** The open files and the state loaded from them. */
-    record Loaded(SingleMasterFiles files, MasterState state, boolean tailWasCut) {}
+    record Loaded(SingleMasterFiles files, MasterState state, boolean tailTruncated) {}
 
     /** Returns whether the directory holds a standalone master's state. */
     static boolean exist(Disk disk, Path directory) {
@@ -65,7 +65,7 @@ final class SingleMasterFiles implements Closeable {
             LogFile.closeAfter(opened.log(), failed);
             throw failed;
         }
-        return new Loaded(new SingleMasterFiles(disk, directory, lock, opened.log()), state, opened.tailWasCut());
+        return new Loaded(new SingleMasterFiles(disk, directory, lock, opened.log()), state, opened.tailTruncated());
     }
 
     private static void replay(LogFile.Opened opened, MasterState state, Path logPath) throws IOException {

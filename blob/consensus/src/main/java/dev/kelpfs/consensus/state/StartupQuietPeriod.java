@@ -8,7 +8,7 @@ import java.time.Duration;
  * work that clients are waiting for.
  */
 public final class StartupQuietPeriod {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(1500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1500);
 
     private StartupQuietPeriod() {}
 
@@ -16,7 +16,7 @@ public final class StartupQuietPeriod {
     public static void await(StateLog log, Ticker ticker) throws InterruptedException {
         boolean before = false;
         while (true) {
-            ticker.sleep(BETWEEN_LOOKS);
+            ticker.sleep(POLL_INTERVAL);
             boolean now = switch (log.leadership()) {
                 case Leadership.Following(var _, var leader) -> leader.isPresent();
                 case Leadership.Leading _, Leadership.Failed _ -> true;

@@ -23,13 +23,13 @@ public final class StateCommands {
      * Maximum number of nodes, replicas and EC volumes per command. Even with the longest names, such a command stays
      * below the log's size limit.
      */
-    private static final int ITEMS_IN_ONE = 3000;
+    private static final int MAX_ITEMS_PER_COMMAND = 3000;
 
     /** The first command version in which a registry change may remove nodes. */
-    private static final int FORGETS_NODES = 2;
+    private static final int FORGET_NODES_VERSION = 2;
 
     /** The first command version that supports repair instructions. */
-    private static final int INSTRUCTS_REPAIRS = 3;
+    private static final int REPAIR_INSTRUCTIONS_VERSION = 3;
 
     private StateCommands() {}
 
@@ -48,23 +48,23 @@ public final class StateCommands {
     }
 
     public static MasterCommand changeRegistry(ChangeRegistry change) {
-        int version = change.getForgottenNodesCount() > 0 ? FORGETS_NODES : MasterState.FIRST_VERSION;
+        int version = change.getForgottenNodesCount() > 0 ? FORGET_NODES_VERSION : MasterState.FIRST_VERSION;
         return command().setVersion(version).setChangeRegistry(change).build();
     }
 
     /** Returns a command that removes a node that an administrator has declared permanently lost. */
     public static MasterCommand forget(String nodeId) {
-        return command().setVersion(FORGETS_NODES).setChangeRegistry(ChangeRegistry.newBuilder().addForgottenNodes(nodeId)).build();
+        return command().setVersion(FORGET_NODES_VERSION).setChangeRegistry(ChangeRegistry.newBuilder().addForgottenNodes(nodeId)).build();
     }
 
     /**
      * Splits a registry change into commands that fit in the log, in the same order in which the parts of a single
      * command are applied.
      */
-    public static List<MasterCommand> changesOfRegistry(ChangeRegistry change) {
+    public static List<MasterCommand> splitRegistryChange(ChangeRegistry change) {
         int items = change.getNodesCount() + change.getReplicasCount() + change.getRemovedReplicasCount() + change.getShardsCount()
                 + change.getMissingCount() + change.getForgottenNodesCount() + change.getFilersCount();
-        if (items <= ITEMS_IN_ONE) return List.of(changeRegistry(change));
+        if (items <= MAX_ITEMS_PER_COMMAND) return List.of(changeRegistry(change));
         List<MasterCommand> commands = new ArrayList<>();
         for (List<String> forgotten : parts(change.getForgottenNodesList())) {
             commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllForgottenNodes(forgotten).build()));
@@ -92,8 +92,8 @@ public final class StateCommands {
 
     private static <T> List<List<T>> parts(List<T> all) {
         List<List<T>> parts = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += ITEMS_IN_ONE) {
-            parts.add(all.subList(from, Math.min(all.size(), from + ITEMS_IN_ONE)));
+        for (int from = 0; from < all.size(); from += MAX_ITEMS_PER_COMMAND) {
+            parts.add(all.subList(from, Math.min(all.size(), from + MAX_ITEMS_PER_COMMAND)));
         }
         return parts;
     }
@@ -118,7 +118,7 @@ public final class StateCommands {
 
     /** Returns a command that replaces the administrators' instructions for automatic repair. */
     public static MasterCommand instructRepairs(RepairInstructions instructions) {
-        return command().setVersion(INSTRUCTS_REPAIRS).setInstructRepairs(instructions).build();
+        return command().setVersion(REPAIR_INSTRUCTIONS_VERSION).setInstructRepairs(instructions).build();
     }
 
     private static MasterCommand.Builder command() {

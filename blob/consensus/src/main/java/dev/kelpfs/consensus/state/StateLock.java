@@ -13,7 +13,7 @@ import java.time.Duration;
 public final class StateLock {
     /** How long to wait for the lock, which a master that is shutting down may still hold briefly. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final long PAUSE_MILLIS = 50;
+    private static final long RETRY_DELAY_MILLIS = 50;
 
     private StateLock() {}
 
@@ -23,7 +23,7 @@ public final class StateLock {
      * @param directory an existing directory
      * @param owner describes this process, for the error shown by another process that finds the directory locked
      */
-    public static DiskLock take(Disk disk, Path directory, Ticker ticker, String owner) throws IOException {
+    public static DiskLock acquire(Disk disk, Path directory, Ticker ticker, String owner) throws IOException {
         Path path = directory.resolve(".lock");
         long start = ticker.nanos();
         while (true) {
@@ -38,7 +38,7 @@ public final class StateLock {
 
     private static void pause(Path path) throws IOException {
         try {
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(RETRY_DELAY_MILLIS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);

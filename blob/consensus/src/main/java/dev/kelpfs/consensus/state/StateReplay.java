@@ -22,7 +22,7 @@ public final class StateReplay {
         if (state.getHighestKey() > 0) commands.add(StateCommands.reserveKeys(1, state.getHighestKey() - 1));
         int volumes = state.getReplicasCount() + state.getShardsCount() + state.getMissingCount();
         if (state.getNodesCount() + volumes > 0) {
-            commands.addAll(StateCommands.changesOfRegistry(ChangeRegistry.newBuilder()
+            commands.addAll(StateCommands.splitRegistryChange(ChangeRegistry.newBuilder()
                     .addAllNodes(state.getNodesList()).addAllReplicas(state.getReplicasList()).addAllShards(state.getShardsList())
                     .addAllMissing(state.getMissingList()).build()));
         }

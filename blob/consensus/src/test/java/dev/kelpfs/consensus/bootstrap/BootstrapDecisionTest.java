@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Known;
+import dev.kelpfs.consensus.bootstrap.BootstrapDecision.KnownCluster;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
 import dev.kelpfs.consensus.raft.MasterMember;
@@ -30,16 +30,16 @@ class BootstrapDecisionTest {
         return new MasterStatus(member(self), peers, Optional.empty(), "", 0, false, Optional.empty());
     }
 
-    private static MasterStatus belonging(ServerAddress self, List<ServerAddress> members, Optional<ServerAddress> leader, long term) {
-        Known known = new Known(GROUP, "c", members.stream().map(BootstrapDecisionTest::member).toList(), leader, term);
+    private static MasterStatus inCluster(ServerAddress self, List<ServerAddress> members, Optional<ServerAddress> leader, long term) {
+        KnownCluster known = new KnownCluster(GROUP, "c", members.stream().map(BootstrapDecisionTest::member).toList(), leader, term);
         return new MasterStatus(member(self), ALL, Optional.of(known), "", 7, false, Optional.empty());
     }
 
     /** Returns the next step for {@code self}, given the statuses reported by the others. */
     private static Step next(MasterStatus self, MasterStatus... others) {
-        Map<ServerAddress, MasterStatus> answers = new HashMap<>();
-        for (MasterStatus other : others) answers.put(other.self().address(), other);
-        return BootstrapDecision.next(self, answers);
+        Map<ServerAddress, MasterStatus> responses = new HashMap<>();
+        for (MasterStatus other : others) responses.put(other.self().address(), other);
+        return BootstrapDecision.next(self, responses);
     }
 
     private static String reason(Step step) {
@@ -48,40 +48,40 @@ class BootstrapDecisionTest {
     }
 
     @Test
-    void noClusterIsFoundedIfOneExists() {
+    void doesNotCreateClusterIfOneExists() {
         List<ServerAddress> others = List.of(B, C);
-        assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(C), 3), empty(C, ALL))).isEqualTo(new Step.AskLeader(GROUP, C));
+        assertThat(next(empty(A, ALL), inCluster(B, others, Optional.of(C), 3), empty(C, ALL))).isEqualTo(new Step.RequestJoin(GROUP, C));
         // If a master loses its directory while there is no leader, it waits for the members that still have the state.
-        assertThat(reason(next(empty(A, ALL), belonging(B, others, Optional.empty(), 3)))).contains("has no known leader")
+        assertThat(reason(next(empty(A, ALL), inCluster(B, others, Optional.empty(), 3)))).contains("has no known leader")
                 .contains("majority of [" + B.http() + ", " + C.http() + "]");
     }
 
     @Test
-    void aFounderJoinsTheClusterItFounded() {
-        assertThat(next(empty(B, ALL), belonging(A, ALL, Optional.empty(), 0)))
+    void foundingMemberJoinsItsCluster() {
+        assertThat(next(empty(B, ALL), inCluster(A, ALL, Optional.empty(), 0)))
                 .isEqualTo(new Step.Belong(GROUP, List.of(member(A), member(B), member(C)), "c", 7));
     }
 
     @Test
-    void theLeaderOfTheHighestTermIsFollowed() {
+    void followsLeaderOfHighestTerm() {
         List<ServerAddress> others = List.of(B, C);
-        assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(B), 3), belonging(C, others, Optional.of(C), 4)))
-                .isEqualTo(new Step.AskLeader(GROUP, C));
-        assertThat(next(empty(A, ALL), belonging(B, others, Optional.of(B), 3), belonging(C, others, Optional.empty(), 4)))
-                .as("a status with a known leader is preferred over one without").isEqualTo(new Step.AskLeader(GROUP, B));
+        assertThat(next(empty(A, ALL), inCluster(B, others, Optional.of(B), 3), inCluster(C, others, Optional.of(C), 4)))
+                .isEqualTo(new Step.RequestJoin(GROUP, C));
+        assertThat(next(empty(A, ALL), inCluster(B, others, Optional.of(B), 3), inCluster(C, others, Optional.empty(), 4)))
+                .as("a status with a known leader is preferred over one without").isEqualTo(new Step.RequestJoin(GROUP, B));
     }
 
     @Test
-    void aSingleMasterExplainsHowToAddOthers() {
-        Known single = new Known(BootstrapDecision.NO_CONSENSUS, "c", List.of(member(B)), Optional.of(B), 1);
+    void explainsHowToExpandStandaloneMaster() {
+        KnownCluster single = new KnownCluster(BootstrapDecision.NO_CONSENSUS, "c", List.of(member(B)), Optional.of(B), 1);
         MasterStatus alone = new MasterStatus(member(B), List.of(B), Optional.of(single), "", 0, false, Optional.empty());
         assertThat(reason(next(empty(A, List.of(A, B)), alone))).contains("cluster.raft.add -id=" + A.http());
         assertThat(reason(next(empty(A, ALL), alone))).as("expands to three masters, not two").contains("missing [" + C.http() + "]");
-        assertThat(next(empty(A, ALL), alone, empty(C, ALL))).isEqualTo(new Step.AskSingle(B));
+        assertThat(next(empty(A, ALL), alone, empty(C, ALL))).isEqualTo(new Step.RequestExpansion(B));
     }
 
     @Test
-    void aFounderIsEndorsedByMastersWithoutAnEndorsement() {
+    void uncommittedMastersEndorseFounder() {
         MasterStatus founder = empty(B, ALL).with(Optional.of(new Endorsement(member(B), GROUP)));
         assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(), founder)).isTrue();
         assertThat(BootstrapDecision.endorses(empty(A, List.of(C, B, A)), List.of(empty(C, ALL)), founder)).isTrue();
@@ -94,9 +94,9 @@ class BootstrapDecisionTest {
                 .as("a master that endorsed another founder is not a candidate").isFalse();
         assertThat(BootstrapDecision.endorses(empty(A, List.of(A, B)), List.of(), founder)).as("different peer list").isFalse();
         assertThat(BootstrapDecision.endorses(empty(B, ALL), List.of(), founder)).as("itself").isFalse();
-        assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(belonging(C, List.of(C), Optional.empty(), 1)), founder))
+        assertThat(BootstrapDecision.endorses(empty(A, ALL), List.of(inCluster(C, List.of(C), Optional.empty(), 1)), founder))
                 .as("a cluster already exists").isFalse();
-        assertThat(BootstrapDecision.endorses(belonging(A, ALL, Optional.empty(), 1), List.of(), founder)).isFalse();
+        assertThat(BootstrapDecision.endorses(inCluster(A, ALL, Optional.empty(), 1), List.of(), founder)).isFalse();
         MasterStatus inheriting = new MasterStatus(member(A), ALL, Optional.empty(), "x", 1, false, Optional.empty());
         assertThat(BootstrapDecision.endorses(inheriting, List.of(), founder)).isTrue();
         assertThat(BootstrapDecision.endorses(inheriting, List.of(), new MasterStatus(
@@ -104,17 +104,17 @@ class BootstrapDecisionTest {
     }
 
     @Test
-    void onlyTheLeaderOfTheNewestTermReportsRemovedMembers() {
+    void trustsOnlyCurrentLeaderAboutRemoval() {
         List<ServerAddress> without = List.of(B, C);
-        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(belonging(B, without, Optional.of(B), 4)))).isTrue();
-        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(belonging(B, without, Optional.of(C), 4))))
+        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(inCluster(B, without, Optional.of(B), 4)))).isTrue();
+        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(inCluster(B, without, Optional.of(C), 4))))
                 .as("a follower may not have seen the latest change").isFalse();
-        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 5, List.of(belonging(B, without, Optional.of(B), 4))))
+        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 5, List.of(inCluster(B, without, Optional.of(B), 4))))
                 .as("a leader that may have been replaced").isFalse();
-        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(belonging(B, ALL, Optional.of(B), 4)))).isFalse();
-        assertThat(BootstrapDecision.isRemoved(member(A), new UUID(9, 9), 4, List.of(belonging(B, without, Optional.of(B), 4))))
+        assertThat(BootstrapDecision.isRemoved(member(A), GROUP, 4, List.of(inCluster(B, ALL, Optional.of(B), 4)))).isFalse();
+        assertThat(BootstrapDecision.isRemoved(member(A), new UUID(9, 9), 4, List.of(inCluster(B, without, Optional.of(B), 4))))
                 .as("another cluster").isFalse();
-        assertThat(BootstrapDecision.isRemoved(new MasterMember(A, "new"), GROUP, 4, List.of(belonging(B, ALL, Optional.of(B), 4))))
+        assertThat(BootstrapDecision.isRemoved(new MasterMember(A, "new"), GROUP, 4, List.of(inCluster(B, ALL, Optional.of(B), 4))))
                 .as("same address, but the directory was lost").isTrue();
         assertThat(BootstrapDecision.isRemoved(member(D), GROUP, 4, List.of())).isFalse();
     }

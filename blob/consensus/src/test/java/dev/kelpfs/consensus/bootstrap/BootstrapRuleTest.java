@@ -26,32 +26,32 @@ class BootstrapRuleTest {
         return new MasterMember(address, "first");
     }
 
-    private static MasterStatus one(ServerAddress self) {
-        return one(self, ALL);
+    private static MasterStatus fresh(ServerAddress self) {
+        return fresh(self, ALL);
     }
 
-    private static MasterStatus one(ServerAddress self, List<ServerAddress> peers) {
+    private static MasterStatus fresh(ServerAddress self, List<ServerAddress> peers) {
         return new MasterStatus(member(self), peers, Optional.empty(), "", 0, false, Optional.empty());
     }
 
-    private static MasterStatus withMajority(MasterStatus standing) {
-        return new MasterStatus(standing.self(), standing.peers(), Optional.empty(), "", 0, true, standing.endorsement());
+    private static MasterStatus withMajority(MasterStatus status) {
+        return new MasterStatus(status.self(), status.peers(), Optional.empty(), "", 0, true, status.endorsement());
     }
 
-    private static MasterStatus with(ServerAddress founder, UUID group, MasterStatus standing) {
-        return standing.with(Optional.of(new Endorsement(member(founder), group)));
+    private static MasterStatus with(ServerAddress founder, UUID group, MasterStatus status) {
+        return status.with(Optional.of(new Endorsement(member(founder), group)));
     }
 
-    private static MasterStatus inheriting(ServerAddress self, String referenceCluster, long volumeId) {
-        return new MasterStatus(member(self), ALL, Optional.empty(), referenceCluster, volumeId, false,
+    private static MasterStatus inheriting(ServerAddress self, String seaweedCluster, long volumeId) {
+        return new MasterStatus(member(self), ALL, Optional.empty(), seaweedCluster, volumeId, false,
                 Optional.of(new Endorsement(member(A), GROUP)));
     }
 
     /** Returns the next step for {@code self}, given the statuses reported by the others. */
     private static Step next(MasterStatus self, MasterStatus... others) {
-        Map<ServerAddress, MasterStatus> answers = new HashMap<>();
-        for (MasterStatus other : others) answers.put(other.self().address(), other);
-        return BootstrapDecision.next(self, answers);
+        Map<ServerAddress, MasterStatus> responses = new HashMap<>();
+        for (MasterStatus other : others) responses.put(other.self().address(), other);
+        return BootstrapDecision.next(self, responses);
     }
 
     private static String reason(Step step) {
@@ -59,105 +59,105 @@ class BootstrapRuleTest {
         return ((Step.Wait) step).reason();
     }
 
-    private static Step founds(ServerAddress... members) {
+    private static Step createsCluster(ServerAddress... members) {
         return new Step.Found(GROUP, List.of(members).stream().map(BootstrapRuleTest::member).toList(), "", 0);
     }
 
     @Test
     void exactlyOneMasterProposesItselfWhenAllRespond() {
-        assertThat(next(one(A), one(B), one(C))).isEqualTo(new Step.Propose());
-        assertThat(reason(next(one(B), one(A), one(C)))).contains(A.http() + " will create");
-        assertThat(reason(next(one(C), one(A), one(B)))).contains(A.http() + " will create");
+        assertThat(next(fresh(A), fresh(B), fresh(C))).isEqualTo(new Step.Propose());
+        assertThat(reason(next(fresh(B), fresh(A), fresh(C)))).contains(A.http() + " will create");
+        assertThat(reason(next(fresh(C), fresh(A), fresh(B)))).contains(A.http() + " will create");
     }
 
     @Test
-    void theClusterIsCreatedWhenAllHaveEndorsedTheFounder() {
-        assertThat(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), with(A, GROUP, one(C)))).isEqualTo(founds(A, B, C));
-        assertThat(next(with(A, GROUP, one(A, List.of(C, A, B))), with(A, GROUP, one(B, List.of(B, C, A))), with(A, GROUP, one(C))))
-                .as("peer order does not matter").isEqualTo(founds(A, B, C));
-        assertThat(reason(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), one(C)))).contains("all masters in -peers");
-        assertThat(reason(next(with(A, GROUP, one(A)), with(A, GROUP, one(B)), with(A, OTHER, one(C)))))
+    void createsClusterOnceAllEndorseFounder() {
+        assertThat(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), with(A, GROUP, fresh(C)))).isEqualTo(createsCluster(A, B, C));
+        assertThat(next(with(A, GROUP, fresh(A, List.of(C, A, B))), with(A, GROUP, fresh(B, List.of(B, C, A))), with(A, GROUP, fresh(C))))
+                .as("peer order does not matter").isEqualTo(createsCluster(A, B, C));
+        assertThat(reason(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), fresh(C)))).contains("all masters in -peers");
+        assertThat(reason(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), with(A, OTHER, fresh(C)))))
                 .as("an endorsement of an abandoned attempt no longer counts").contains(C.http() + " endorsed another founder");
     }
 
     @Test
-    void missingMastersAreReportedWithTheOptionForAMajority() {
-        assertThat(reason(next(one(A), one(C)))).contains("missing [" + B.http() + "]").contains("A majority is up, 2 of 3")
+    void reportsMissingMastersAndSuggestsBootstrapOption() {
+        assertThat(reason(next(fresh(A), fresh(C)))).contains("missing [" + B.http() + "]").contains("A majority is up, 2 of 3")
                 .contains("restart one of the running masters with -raftBootstrap").contains("never belonged to a cluster");
-        assertThat(reason(next(one(A)))).contains("missing [" + B.http() + ", " + C.http() + "]").doesNotContain("-raftBootstrap");
-        assertThat(reason(next(withMajority(one(A))))).contains("missing [" + B.http() + ", " + C.http() + "]").contains("2 of 3");
-        assertThat(reason(next(one(A, List.of(A, B))))).as("a majority of two is both").doesNotContain("-raftBootstrap");
+        assertThat(reason(next(fresh(A)))).contains("missing [" + B.http() + ", " + C.http() + "]").doesNotContain("-raftBootstrap");
+        assertThat(reason(next(withMajority(fresh(A))))).contains("missing [" + B.http() + ", " + C.http() + "]").contains("2 of 3");
+        assertThat(reason(next(fresh(A, List.of(A, B))))).as("a majority of two is both").doesNotContain("-raftBootstrap");
     }
 
     @Test
-    void aMajorityIsEnoughWithTheBootstrapOption() {
-        assertThat(next(withMajority(one(C)), one(B))).isEqualTo(new Step.Propose());
-        assertThat(reason(next(one(B), withMajority(one(C))))).contains(C.http() + " will create");
-        assertThat(next(withMajority(with(C, GROUP, one(C))), with(C, GROUP, one(B)))).isEqualTo(founds(B, C));
-        assertThat(next(with(A, GROUP, one(A)), withMajority(with(A, GROUP, one(B)))))
-                .as("the option applies to all, whichever master has it").isEqualTo(founds(A, B));
-        assertThat(reason(next(withMajority(with(C, GROUP, one(C))), one(B)))).contains("2 of 3").contains("missing [" + A.http() + "]");
+    void majoritySufficesWithBootstrapOption() {
+        assertThat(next(withMajority(fresh(C)), fresh(B))).isEqualTo(new Step.Propose());
+        assertThat(reason(next(fresh(B), withMajority(fresh(C))))).contains(C.http() + " will create");
+        assertThat(next(withMajority(with(C, GROUP, fresh(C))), with(C, GROUP, fresh(B)))).isEqualTo(createsCluster(B, C));
+        assertThat(next(with(A, GROUP, fresh(A)), withMajority(with(A, GROUP, fresh(B)))))
+                .as("the option applies to all, whichever master has it").isEqualTo(createsCluster(A, B));
+        assertThat(reason(next(withMajority(with(C, GROUP, fresh(C))), fresh(B)))).contains("2 of 3").contains("missing [" + A.http() + "]");
         List<ServerAddress> four = List.of(A, B, C, D);
-        assertThat(reason(next(withMajority(with(A, GROUP, one(A, four))), with(A, GROUP, one(B, four)))))
+        assertThat(reason(next(withMajority(with(A, GROUP, fresh(A, four))), with(A, GROUP, fresh(B, four)))))
                 .as("half is not enough").contains("3 of 4");
     }
 
     @Test
-    void ofTwoFoundersOneWithdraws() {
-        MasterStatus first = withMajority(with(A, GROUP, one(A)));
-        MasterStatus second = withMajority(with(B, OTHER, one(B)));
+    void oneOfTwoFoundersWithdraws() {
+        MasterStatus first = withMajority(with(A, GROUP, fresh(A)));
+        MasterStatus second = withMajority(with(B, OTHER, fresh(B)));
         assertThat(next(second, first)).isEqualTo(new Step.Drop(A.http() + " is creating the cluster; this master is abandoning its own attempt"));
         assertThat(reason(next(first, second))).contains("missing [" + C.http() + "]");
-        assertThat(next(second, first, with(B, OTHER, one(C)))).as("the founder with enough endorsements wins")
+        assertThat(next(second, first, with(B, OTHER, fresh(C)))).as("the founder with enough endorsements wins")
                 .isEqualTo(new Step.Found(OTHER, List.of(member(B), member(C)), "", 0));
     }
 
     @Test
-    void mastersWaitForTheFounderTheyEndorsed() {
-        MasterStatus bound = withMajority(with(A, GROUP, one(B)));
-        assertThat(reason(next(bound, withMajority(one(C))))).contains("endorsed " + A.http()).contains("is not responding")
+    void waitsForEndorsedFounder() {
+        MasterStatus bound = withMajority(with(A, GROUP, fresh(B)));
+        assertThat(reason(next(bound, withMajority(fresh(C))))).contains("endorsed " + A.http()).contains("is not responding")
                 .contains("remove m9333/kelp/endorsement").contains("stop " + B.http()).contains("will result in two");
-        assertThat(reason(next(bound, with(A, GROUP, one(A)), one(C)))).contains(A.http() + " is creating the cluster with this master");
-        assertThat(reason(next(withMajority(one(C)), bound)))
+        assertThat(reason(next(bound, with(A, GROUP, fresh(A)), fresh(C)))).contains(A.http() + " is creating the cluster with this master");
+        assertThat(reason(next(withMajority(fresh(C)), bound)))
                 .as("the others report what they are waiting for").contains(B.http() + " endorsed another founder")
                 .contains("remove m9333/kelp/endorsement").contains("stop " + B.http());
     }
 
     @Test
-    void anEndorsementEndsWhenItsFounderWithdrewOrCannotHaveSucceeded() {
-        MasterStatus bound = with(A, GROUP, one(B));
-        assertThat(next(bound, one(A))).isInstanceOf(Step.Drop.class);
-        assertThat(next(bound, with(A, OTHER, one(A)))).isInstanceOf(Step.Drop.class);
-        assertThat(next(bound, with(C, OTHER, one(A)))).isInstanceOf(Step.Drop.class);
+    void dropsEndorsementOfWithdrawnOrFailedFounder() {
+        MasterStatus bound = with(A, GROUP, fresh(B));
+        assertThat(next(bound, fresh(A))).isInstanceOf(Step.Drop.class);
+        assertThat(next(bound, with(A, OTHER, fresh(A)))).isInstanceOf(Step.Drop.class);
+        assertThat(next(bound, with(C, OTHER, fresh(A)))).isInstanceOf(Step.Drop.class);
         MasterStatus lost = new MasterStatus(new MasterMember(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
-        assertThat(next(bound, lost, one(C))).isInstanceOf(Step.Drop.class);
+        assertThat(next(bound, lost, fresh(C))).isInstanceOf(Step.Drop.class);
         assertThat(reason(next(bound, lost))).contains("directory has since been lost")
                 .contains("missing [" + C.http() + "], which may belong to its cluster")
                 .contains("remove m9333/kelp/endorsement");
     }
 
     @Test
-    void differentPeerListsPreventTheBootstrap() {
-        Step step = next(withMajority(one(A)), one(B, List.of(A, B)), one(C));
+    void mismatchedPeerListsBlockBootstrap() {
+        Step step = next(withMajority(fresh(A)), fresh(B, List.of(A, B)), fresh(C));
         assertThat(reason(step)).contains(A.http() + " has [" + A.http() + ", " + B.http() + ", " + C.http() + "]")
                 .contains(B.http() + " has [" + A.http() + ", " + B.http() + "]").contains("start all of them with the same -peers");
     }
 
     @Test
-    void oneMasterUnderTwoNamesDoesNotCountTwice() {
-        Map<ServerAddress, MasterStatus> answers = Map.of(B, with(A, GROUP, one(B)), C, with(A, GROUP, one(B)));
-        assertThat(reason(BootstrapDecision.next(withMajority(with(A, GROUP, one(A))), answers)))
+    void doesNotCountAliasedMasterTwice() {
+        Map<ServerAddress, MasterStatus> responses = Map.of(B, with(A, GROUP, fresh(B)), C, with(A, GROUP, fresh(B)));
+        assertThat(reason(BootstrapDecision.next(withMajority(with(A, GROUP, fresh(A))), responses)))
                 .contains(C.http() + " identifies itself as " + B.http());
     }
 
     @Test
-    void stateOfTheReferenceIsInherited() {
+    void inheritsSeaweedState() {
         Step founded = next(inheriting(A, "", 0), inheriting(B, "ref", 41), inheriting(C, "ref", 40));
         assertThat(founded).isEqualTo(new Step.Found(GROUP, List.of(member(A), member(B), member(C)), "ref", 41));
     }
 
     @Test
-    void stateOfTwoClustersOfTheReferencePreventsTheBootstrap() {
+    void conflictingSeaweedStateBlocksBootstrap() {
         Step step = next(inheriting(A, "x", 1), inheriting(B, "y", 2), inheriting(C, "x", 3));
         assertThat(reason(step)).contains("x=[" + A.http() + ", " + C.http() + "]").contains("y=[" + B.http() + "]");
     }

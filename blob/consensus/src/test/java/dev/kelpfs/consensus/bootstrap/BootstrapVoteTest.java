@@ -29,18 +29,18 @@ class BootstrapVoteTest {
     /** Upper bound on the disk operations needed to replace a small file. */
     private static final int MAX_CALLS = 20;
 
-    private final RandomGenerator random = Seed.announced("CandidacyTest").random();
-    private final MasterStatus founder = standing(A, "a").with(Optional.of(new Endorsement(new MasterMember(A, "a"), new UUID(1, 2))));
-    private final MasterStatus gaveUp = standing(A, "a");
+    private final RandomGenerator random = Seed.announced("BootstrapVoteTest").random();
+    private final MasterStatus founder = status(A, "a").with(Optional.of(new Endorsement(new MasterMember(A, "a"), new UUID(1, 2))));
+    private final MasterStatus withdrawn = status(A, "a");
 
-    private static MasterStatus standing(ServerAddress self, String incarnation) {
+    private static MasterStatus status(ServerAddress self, String incarnation) {
         return new MasterStatus(new MasterMember(self, incarnation), List.of(A, B, C), Optional.empty(), "", 0, true, Optional.empty());
     }
 
     private BootstrapVote open(Disk disk) throws IOException {
         disk.createDirectories(DIRECTORY);
         StoredIdentity identity = StoredIdentity.open(disk, DIRECTORY, random);
-        return new BootstrapVote(disk, DIRECTORY, identity, standing(B, identity.incarnation()), random);
+        return new BootstrapVote(disk, DIRECTORY, identity, status(B, identity.incarnation()), random);
     }
 
     /** Returns a disk that holds B's identity and fails the operation with the given number. */
@@ -80,7 +80,7 @@ class BootstrapVoteTest {
             BootstrapVote vote = open(disk);
             boolean failed = false;
             try {
-                assertThat(vote.decide(vote.status(), Map.of(A, gaveUp))).isInstanceOf(Step.Drop.class);
+                assertThat(vote.decide(vote.status(), Map.of(A, withdrawn))).isInstanceOf(Step.Drop.class);
             } catch (IOException badDisk) {
                 failed = true;
                 failures++;
@@ -95,22 +95,22 @@ class BootstrapVoteTest {
     @Test
     void responsesFromBeforeAnEndorsementAreIgnored() throws Exception {
         BootstrapVote vote = open(new MemoryDisk());
-        MasterStatus asked = vote.status();
-        Map<ServerAddress, MasterStatus> answers = Map.of(C, standing(C, "c"));
+        MasterStatus before = vote.status();
+        Map<ServerAddress, MasterStatus> responses = Map.of(C, status(C, "c"));
         assertThat(vote.handleStatus(founder).endorsement()).isEqualTo(founder.endorsement());
-        assertThat(vote.decide(asked, answers)).isInstanceOf(Step.Wait.class);
+        assertThat(vote.decide(before, responses)).isInstanceOf(Step.Wait.class);
         assertThat(vote.status().endorsement()).isEqualTo(founder.endorsement());
     }
 
     @Test
-    void aMemberOfAClusterHasAndGivesNoEndorsement() throws Exception {
+    void clusterMemberNeverEndorses() throws Exception {
         MemoryDisk disk = new MemoryDisk();
         BootstrapVote vote = open(disk);
-        assertThat(vote.decide(vote.status(), Map.of(C, standing(C, "c")))).isEqualTo(new Step.Propose());
+        assertThat(vote.decide(vote.status(), Map.of(C, status(C, "c")))).isEqualTo(new Step.Propose());
         MasterStatus proposing = vote.status();
         Endorsement own = proposing.endorsement().orElseThrow();
         assertThat(own.founder()).isEqualTo(proposing.self());
-        assertThat(vote.decide(proposing, Map.of(C, standing(C, "c").with(proposing.endorsement())))).isInstanceOf(Step.Found.class);
+        assertThat(vote.decide(proposing, Map.of(C, status(C, "c").with(proposing.endorsement())))).isInstanceOf(Step.Found.class);
         assertThat(vote.identity().cluster().orElseThrow().group()).isEqualTo(own.group());
         MasterStatus founded = vote.handleStatus(founder);
         assertThat(founded.endorsement()).isEmpty();

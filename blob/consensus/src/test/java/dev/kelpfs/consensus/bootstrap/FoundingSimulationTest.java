@@ -13,20 +13,20 @@ class FoundingSimulationTest {
     private static final int ROUNDS = 2000;
 
     @Test
-    void withTheBootstrapOption() {
+    void withBootstrapOption() {
         LongAdder founded = new LongAdder();
-        SeededRounds.runInTurn("FoundingSimulationTest.majority", ROUNDS, seed -> {
+        SeededRounds.runSequentially("FoundingSimulationTest.majority", ROUNDS, seed -> {
             SplittableRandom random = seed.random();
-            if (new FoundingWorld(random.nextInt(2, 6), random, true, false).run(STEPS)) founded.increment();
+            if (new BootstrapSimulation(random.nextInt(2, 6), random, true, false).run(STEPS)) founded.increment();
         });
         assertThat(founded.sum()).as("clusters created under faults").isGreaterThan(ROUNDS / 10);
     }
 
     @Test
-    void withoutTheBootstrapOption() {
-        SeededRounds.runInTurn("FoundingSimulationTest.all", ROUNDS, seed -> {
+    void withoutBootstrapOption() {
+        SeededRounds.runSequentially("FoundingSimulationTest.all", ROUNDS, seed -> {
             SplittableRandom random = seed.random();
-            new FoundingWorld(random.nextInt(2, 6), random, false, false).run(STEPS);
+            new BootstrapSimulation(random.nextInt(2, 6), random, false, false).run(STEPS);
         });
     }
 
@@ -37,9 +37,9 @@ class FoundingSimulationTest {
     @Test
     void withLostDirectories() {
         LongAdder founded = new LongAdder();
-        SeededRounds.runInTurn("FoundingSimulationTest.lost", ROUNDS, seed -> {
+        SeededRounds.runSequentially("FoundingSimulationTest.lost", ROUNDS, seed -> {
             SplittableRandom random = seed.random();
-            if (new FoundingWorld(random.nextInt(2, 5), random, false, true).run(STEPS)) founded.increment();
+            if (new BootstrapSimulation(random.nextInt(2, 5), random, false, true).run(STEPS)) founded.increment();
         });
         assertThat(founded.sum()).as("clusters created under faults").isGreaterThan(0);
     }

@@ -13,14 +13,14 @@ class ElectionDelayTest {
     }
 
     @Test
-    void aCalmClusterElectsWithoutDelay() {
-        ElectionDelay calm = ElectionDelay.NONE.afterPause(Duration.ofMillis(100), after(0)).afterChange(after(0));
-        assertThat(calm.at(after(1))).isZero();
-        assertThat(calm.afterChange(after(120_000)).at(after(120_000))).as("two leaders killed minutes apart").isZero();
+    void stableClusterElectsWithoutDelay() {
+        ElectionDelay stable = ElectionDelay.NONE.afterPause(Duration.ofMillis(100), after(0)).afterChange(after(0));
+        assertThat(stable.at(after(1))).isZero();
+        assertThat(stable.afterChange(after(120_000)).at(after(120_000))).as("two leaders killed minutes apart").isZero();
     }
 
     @Test
-    void theNextPauseMayBeTwiceAsLongAsTheLast() {
+    void delayIsTwiceLastPause() {
         ElectionDelay delay = ElectionDelay.NONE.afterPause(Duration.ofMillis(400), after(0));
         assertThat(delay.at(after(0))).isEqualTo(Duration.ofMillis(800));
         assertThat(delay.afterPause(Duration.ofMillis(200), after(10)).at(after(10))).as("a shorter pause")
@@ -29,7 +29,7 @@ class ElectionDelayTest {
     }
 
     @Test
-    void itDoublesWhileLeadersChangeSoonAfterEachOther() {
+    void doublesOnRapidLeaderChanges() {
         ElectionDelay delay = ElectionDelay.NONE.afterChange(after(0)).afterChange(after(2_000));
         assertThat(delay.at(after(2_000))).isEqualTo(Duration.ofMillis(600));
         delay = delay.afterChange(after(4_000));
@@ -40,7 +40,7 @@ class ElectionDelayTest {
 
     /** The test clock wraps past {@code Long.MAX_VALUE}, as the real one may. */
     @Test
-    void itEndsWhenAllIsCalm() {
+    void decaysWhenStable() {
         ElectionDelay delay = ElectionDelay.NONE.afterPause(Duration.ofMillis(400), after(0));
         assertThat(delay.at(after(29_999))).isEqualTo(Duration.ofMillis(800));
         assertThat(delay.at(after(30_000))).isEqualTo(Duration.ofMillis(400));

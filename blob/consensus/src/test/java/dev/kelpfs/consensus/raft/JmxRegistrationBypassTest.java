@@ -13,25 +13,25 @@ import org.junit.jupiter.api.Test;
 
 class JmxRegistrationBypassTest {
     /** An MXBean like the one that the Raft library registers. */
-    public interface OwnMXBean {
+    public interface SampleMXBean {
         int getTerm();
     }
 
     @Test
     void raftCreatesNoPlatformBeansButJmxClientsGetThem() throws Exception {
         Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
-                System.getProperty("java.class.path"), Asking.class.getName()).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                System.getProperty("java.class.path"), JmxClientProcess.class.getName()).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(said).endsWith("registered as null, then all\n");
+        assertThat(output).endsWith("registered as null, then all\n");
     }
 
     /** Runs in a separate process, because the platform beans are process-wide. */
-    static final class Asking {
-        private Asking() {}
+    static final class JmxClientProcess {
+        private JmxClientProcess() {}
 
         public static void main(String[] arguments) throws Exception {
-            OwnMXBean bean = () -> 1;
+            SampleMXBean bean = () -> 1;
             String[] registered = {""};
             JmxRegistrationBypass.runWithBypass(() -> registered[0] = new JmxRegister().register(bean, List.of(() -> "Ratis:name=test")));
             // Mimic the JVM's own threads, whose class loader cannot see Kelp's classes.

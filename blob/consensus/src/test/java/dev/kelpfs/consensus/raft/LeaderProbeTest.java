@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class LeaderProbeTest {
-    private static final int WANTED = 3;
-    private static final int MOST_ROUNDS = 10;
+    private static final int EXPECTED_DETECTIONS = 3;
+    private static final int MAX_ROUNDS = 10;
 
     private static RpcServer serve(RpcRuntime runtime, int port) throws Exception {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -32,7 +32,7 @@ class LeaderProbeTest {
 
     /** Other calls to the same server replace the channel after a failure. */
     @Test
-    void aLeaderThatWasAwayForAMomentIsStillWatched() throws Exception {
+    void keepsWatchingLeaderAfterBriefOutage() throws Exception {
         BlockingQueue<Followed> gone = new LinkedBlockingQueue<>();
         try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(runtime);
@@ -40,21 +40,21 @@ class LeaderProbeTest {
             RpcServer server = serve(runtime, 0);
             ServerAddress address = new ServerAddress("127.0.0.1", 1, server.port());
             probe.follow(new Followed(new MasterMember(address, "first").id(), 1));
-            int noticed = 0;
+            int detected = 0;
             // A connection that breaks immediately may go unnoticed.
-            for (int round = 0; round < MOST_ROUNDS && noticed < WANTED; round++) {
-                Await.until("the leader is connected", Await.LONGEST,
+            for (int round = 0; round < MAX_ROUNDS && detected < EXPECTED_DETECTIONS; round++) {
+                Await.until("the leader is connected", Await.MAX_TIMEOUT,
                         () -> channels.to(address).getState(true) == ConnectivityState.READY);
                 server.close();
-                if (gone.poll(5, TimeUnit.SECONDS) != null) noticed++;
+                if (gone.poll(5, TimeUnit.SECONDS) != null) detected++;
                 gone.clear();
-                Await.until("the channel has failed", Await.LONGEST,
+                Await.until("the channel has failed", Await.MAX_TIMEOUT,
                         () -> channels.current(address).getState(true) == ConnectivityState.TRANSIENT_FAILURE);
                 channels.to(address);
                 server = serve(runtime, address.grpcPort());
             }
             server.close();
-            assertThat(noticed).isEqualTo(WANTED);
+            assertThat(detected).isEqualTo(EXPECTED_DETECTIONS);
         }
     }
 }

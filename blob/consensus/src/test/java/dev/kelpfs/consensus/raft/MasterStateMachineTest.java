@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class MasterStateMachineTest {
     @Test
-    void aLargeSnapshotIsTakenForManyEntriesOnly() {
+    void largeSnapshotsNeedMoreEntries() {
         assertThat(MasterStateMachine.isDue(128, 20_000)).isTrue();
         assertThat(MasterStateMachine.isDue(128, 20_000_000)).isFalse();
         assertThat(MasterStateMachine.isDue(1_300, 20_000_000)).isTrue();

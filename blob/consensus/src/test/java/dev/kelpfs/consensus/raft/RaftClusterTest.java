@@ -31,13 +31,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestDirectories.class)
 class RaftClusterTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration LIMIT = Await.MAX_TIMEOUT;
     /** A long election timeout, so that a brief stall on this machine does not trigger an election. */
-    private static final RaftSettings.ElectionTimeout PATIENT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
+    private static final RaftSettings.ElectionTimeout LONG_TIMEOUT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
     private static final UUID GROUP = new UUID(7, 7);
 
     @Test
-    void committedEntriesSurviveTheLossOfTheLeader(TestDirectory directory) throws Exception {
+    void committedEntriesSurviveLeaderLoss(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = cluster(directory, 3);
         try {
             RaftNode first = leader(nodes);
@@ -45,7 +45,7 @@ class RaftClusterTest {
             Await.until("the leader holds the lease", LIMIT, first.log::holdsLease);
 
             nodes.remove(first);
-            first.vanish();
+            first.crash();
             RaftNode second = leader(nodes);
             assertThat(keys(second, 100)).isEqualTo(new ApplyResult.KeysReserved(101, 100));
             for (RaftNode node : nodes) {
@@ -63,7 +63,7 @@ class RaftClusterTest {
      * Hence the retries.
      */
     @Test
-    void aKilledLeaderIsReplacedBeforeTheElectionTimeout(TestDirectory directory) throws Exception {
+    void replacesKilledLeaderBeforeElectionTimeout(TestDirectory directory) throws Exception {
         boolean isReplaced = false;
         for (int attempt = 0; attempt < 3 && !isReplaced; attempt++) {
             isReplaced = replacesKilledLeader(directory.resolve("attempt" + attempt));
@@ -76,19 +76,19 @@ class RaftClusterTest {
         for (int i = 0; i < 3; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
         List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
         // The timeout is longer than the test, so missed heartbeats alone cannot trigger an election.
-        RaftSettings.ElectionTimeout patient = RaftSettings.ElectionTimeout.from(Duration.ofMinutes(10));
+        RaftSettings.ElectionTimeout longTimeout = RaftSettings.ElectionTimeout.from(Duration.ofMinutes(10));
         RaftNode first = nodes.removeFirst();
         try {
-            for (RaftNode node : nodes) node.open(GROUP, members, patient);
-            first.openEager(GROUP, members, patient);
-            Await.until("the first node is the leader", LIMIT, first::leads);
+            for (RaftNode node : nodes) node.open(GROUP, members, longTimeout);
+            first.openEager(GROUP, members, longTimeout);
+            Await.until("the first node is the leader", LIMIT, first::isLeader);
             assertThat(keys(first, 100)).isEqualTo(new ApplyResult.KeysReserved(1, 100));
             for (RaftNode node : nodes) {
                 Await.until("the followers catch up", LIMIT, () -> node.log.read(MasterState::highestKey) == 100);
             }
-            first.vanish();
+            first.crash();
             long start = Ticker.system().nanos();
-            while (nodes.stream().noneMatch(RaftNode::leads)) {
+            while (nodes.stream().noneMatch(RaftNode::isLeader)) {
                 if (Ticker.system().since(start).compareTo(Duration.ofSeconds(15)) > 0) return false;
                 Ticker.system().sleep(Duration.ofMillis(20));
             }
@@ -102,7 +102,7 @@ class RaftClusterTest {
 
     /** The library's default interval would be five minutes here. */
     @Test
-    void anIdleLeaderSendsHeartbeatsAtTheirInterval(TestDirectory directory) throws Exception {
+    void idleLeaderKeepsHeartbeatInterval(TestDirectory directory) throws Exception {
         RaftSettings.ElectionTimeout election =
                 RaftSettings.ElectionTimeout.from(Duration.ofMinutes(10)).withHeartbeat(Duration.ofMillis(50));
         List<RaftNode> nodes = new ArrayList<>();
@@ -111,7 +111,7 @@ class RaftClusterTest {
         try {
             nodes.get(1).open(GROUP, members, election);
             RaftLog leader = nodes.get(0).openEager(GROUP, members, election);
-            Await.until("the first node is the leader", LIMIT, nodes.get(0)::leads);
+            Await.until("the first node is the leader", LIMIT, nodes.get(0)::isLeader);
             keys(nodes.get(0), 1);
             for (int call = 0; call < 5; call++) {
                 Await.until("the last heartbeat has aged", LIMIT, () -> silence(leader).toMillis() >= 10);
@@ -127,7 +127,7 @@ class RaftClusterTest {
     }
 
     @Test
-    void aCleanStopTransfersLeadership(TestDirectory directory) throws Exception {
+    void gracefulStopTransfersLeadership(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = cluster(directory, 3);
         try {
             RaftNode first = leader(nodes);
@@ -146,7 +146,7 @@ class RaftClusterTest {
      * leader's log too short.
      */
     @Test
-    void leadershipIsTransferredToTheRequestedMaster(TestDirectory directory) throws Exception {
+    void transfersLeadershipToRequestedMaster(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = cluster(directory, 3);
         try {
             int lost = 0;
@@ -156,7 +156,7 @@ class RaftClusterTest {
                 leader.log.propose(StateCommands.reserveKeys(1, 0));
                 try {
                     leader.log.membership().transferTo(next.member, LIMIT);
-                    Await.until("both nodes see the transfer", LIMIT, () -> next.leads() && !leader.leads());
+                    Await.until("both nodes see the transfer", LIMIT, () -> next.isLeader() && !leader.isLeader());
                 } catch (IOException anotherLeads) {
                     lost++;
                 }
@@ -173,7 +173,7 @@ class RaftClusterTest {
      * entries after it.
      */
     @Test
-    void aFollowerCatchesUpFromLogOrSnapshot(TestDirectory directory) throws Exception {
+    void followerCatchesUpFromLogOrSnapshot(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = cluster(directory, 3);
         try {
             RaftNode leader = leader(nodes);
@@ -185,7 +185,7 @@ class RaftClusterTest {
                 for (int i = 0; i < missing; i++) keys(leader, 1);
                 highest += missing;
                 long expected = highest;
-                RaftLog again = follower.open(GROUP, members, PATIENT);
+                RaftLog again = follower.open(GROUP, members, LONG_TIMEOUT);
                 Await.until("the follower receives the " + missing + " missing entries", LIMIT,
                         () -> again.read(MasterState::highestKey) == expected);
             }
@@ -195,17 +195,17 @@ class RaftClusterTest {
     }
 
     @Test
-    void aSingleMasterGrowsToThreeAndMayLeave(TestDirectory directory) throws Exception {
+    void growsToThreeAndRemovesOriginalMaster(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = new ArrayList<>();
         try {
             RaftNode first = new RaftNode(directory.resolve("0"), "a");
             nodes.add(first);
-            first.open(GROUP, List.of(first.member), PATIENT);
-            Await.until("the single master is the leader", LIMIT, first::leads);
+            first.open(GROUP, List.of(first.member), LONG_TIMEOUT);
+            Await.until("the single master is the leader", LIMIT, first::isLeader);
             assertThat(keys(first, 10)).isEqualTo(new ApplyResult.KeysReserved(1, 10));
             for (int i = 1; i < 3; i++) {
                 RaftNode next = new RaftNode(directory.resolve(Integer.toString(i)), "a");
-                next.open(GROUP, List.of(), PATIENT);
+                next.open(GROUP, List.of(), LONG_TIMEOUT);
                 nodes.add(next);
                 change(first, nodes, next);
             }
@@ -223,11 +223,11 @@ class RaftClusterTest {
     }
 
     @Test
-    void whatDoesNotBelongToThisClusterIsRefused(TestDirectory directory) throws Exception {
+    void rejectsForeignGroupAndInvalidSnapshotName(TestDirectory directory) throws Exception {
         List<RaftNode> nodes = cluster(directory, 1);
         RaftNode node = nodes.getFirst();
         try {
-            Await.until("the node is the leader", LIMIT, node::leads);
+            Await.until("the node is the leader", LIMIT, node::isLeader);
             long term = node.log.leadership().term();
             var vote = RequestVoteRequestProto.newBuilder().setServerRequest(from(node, new UUID(8, 8))).setCandidateTerm(term + 1).build();
             assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.REQUEST_VOTE, vote))).as("another group")
@@ -236,7 +236,7 @@ class RaftClusterTest {
             var snapshot = InstallSnapshotRequestProto.newBuilder().setServerRequest(from(node, GROUP)).setSnapshotChunk(part).build();
             assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, snapshot))).as("a path as the file name")
                     .hasMessageContaining("has an invalid file name");
-            assertThat(node.leads()).isTrue();
+            assertThat(node.isLeader()).isTrue();
             assertThat(node.log.leadership().term()).isEqualTo(term);
         } finally {
             closeAll(nodes);
@@ -256,10 +256,10 @@ class RaftClusterTest {
      * @param witness a member of the new configuration, used to detect a change that was already applied
      */
     private static void change(RaftNode leader, List<RaftNode> next, RaftNode witness) throws InterruptedException {
-        List<MasterMember> wanted = next.stream().map(node -> node.member).toList();
-        Await.until("the members are " + wanted, LIMIT, () -> {
-            if (Set.copyOf(witness.log.members()).equals(Set.copyOf(wanted))) return true;
-            leader.log.membership().change(leader.log.members(), wanted);
+        List<MasterMember> expected = next.stream().map(node -> node.member).toList();
+        Await.until("the members are " + expected, LIMIT, () -> {
+            if (Set.copyOf(witness.log.members()).equals(Set.copyOf(expected))) return true;
+            leader.log.membership().change(leader.log.members(), expected);
             return true;
         });
     }
@@ -268,14 +268,14 @@ class RaftClusterTest {
         List<RaftNode> nodes = new ArrayList<>();
         for (int i = 0; i < size; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
         List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
-        for (RaftNode node : nodes.subList(1, size)) node.open(GROUP, members, PATIENT);
-        nodes.getFirst().openEager(GROUP, members, PATIENT);
+        for (RaftNode node : nodes.subList(1, size)) node.open(GROUP, members, LONG_TIMEOUT);
+        nodes.getFirst().openEager(GROUP, members, LONG_TIMEOUT);
         return nodes;
     }
 
     private static RaftNode leader(List<RaftNode> nodes) throws InterruptedException {
         return Await.value("one of " + nodes.size() + " masters is the leader", LIMIT,
-                () -> nodes.stream().filter(RaftNode::leads).findFirst().map(Optional::of).orElse(Optional.empty()));
+                () -> nodes.stream().filter(RaftNode::isLeader).findFirst().map(Optional::of).orElse(Optional.empty()));
     }
 
     private static ApplyResult keys(RaftNode node, long count) throws Exception {

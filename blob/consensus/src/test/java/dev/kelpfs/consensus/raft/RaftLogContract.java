@@ -32,7 +32,7 @@ abstract class RaftLogContract extends StateLogContract {
     /**
      * A long election timeout, so that a slow machine does not trigger an election, which the contract does not cover.
      */
-    private static final RaftSettings.ElectionTimeout PATIENT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
+    private static final RaftSettings.ElectionTimeout LONG_TIMEOUT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
 
     private final int size;
     private final List<RaftNode> nodes = new ArrayList<>();
@@ -44,22 +44,22 @@ abstract class RaftLogContract extends StateLogContract {
     }
 
     @BeforeEach
-    void makeNodes(TestDirectory parent) throws IOException {
+    void createNodes(TestDirectory parent) throws IOException {
         directory = parent.resolve("masters");
         for (int i = 0; i < size; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
     }
 
     @AfterEach
     void closeNodes() throws IOException {
-        atOnce(RaftNode::close);
+        closeInParallel(RaftNode::close);
     }
 
-    private interface Closing {
+    private interface CloseAction {
         void close(RaftNode node) throws IOException;
     }
 
     /** Closes all nodes in parallel, because each takes a second. */
-    private void atOnce(Closing closing) throws IOException {
+    private void closeInParallel(CloseAction closing) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> all = new ArrayList<>();
             for (RaftNode node : nodes) {
@@ -84,11 +84,11 @@ abstract class RaftLogContract extends StateLogContract {
         for (RaftNode node : nodes.reversed()) {
             node.forgetClosed();
             if (node.log != null) continue;
-            if (node == nodes.getFirst()) node.openEager(GROUP, members, PATIENT);
-            else node.open(GROUP, members, PATIENT);
+            if (node == nodes.getFirst()) node.openEager(GROUP, members, LONG_TIMEOUT);
+            else node.open(GROUP, members, LONG_TIMEOUT);
         }
         leader = Await.value("one of " + size + " masters is the leader", LIMIT,
-                () -> nodes.stream().filter(RaftNode::leads).findFirst().map(Optional::of).orElse(Optional.empty()));
+                () -> nodes.stream().filter(RaftNode::isLeader).findFirst().map(Optional::of).orElse(Optional.empty()));
         RaftLog log = leader.log;
         if (log == null) throw new IllegalStateException("the leader has no log");
         return log;
@@ -96,7 +96,7 @@ abstract class RaftLogContract extends StateLogContract {
 
     @Override
     protected void closeAll() throws IOException {
-        atOnce(RaftNode::closeLog);
+        closeInParallel(RaftNode::closeLog);
     }
 
     @Override
@@ -106,22 +106,22 @@ abstract class RaftLogContract extends StateLogContract {
 
     @Override
     protected int snapshots() throws IOException {
-        return (int) LiveDirectory.files(directoryOfLeader()).stream()
+        return (int) LiveDirectory.files(leaderDirectory()).stream()
                 .filter(file -> SNAPSHOT.matcher(file.getFileName().toString()).matches()).count();
     }
 
-    private Path directoryOfLeader() {
+    private Path leaderDirectory() {
         return directory.resolve(Integer.toString(nodes.indexOf(leader)));
     }
 
     /** The library keeps writing to its open file, and fails when it has to roll to the next one. */
     @Override
     protected void breakDisk() throws IOException {
-        Files.move(directoryOfLeader(), directory.resolve("away"));
+        Files.move(leaderDirectory(), directory.resolve("away"));
     }
 
     @Override
-    protected void mendDisk() throws IOException {
-        Files.move(directory.resolve("away"), directoryOfLeader());
+    protected void repairDisk() throws IOException {
+        Files.move(directory.resolve("away"), leaderDirectory());
     }
 }

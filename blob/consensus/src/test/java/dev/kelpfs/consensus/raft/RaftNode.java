@@ -59,7 +59,7 @@ final class RaftNode implements AutoCloseable {
         return RaftTransportGrpc.newBlockingStub(channels.to(member.address())).exchange(message);
     }
 
-    boolean leads() {
+    boolean isLeader() {
         return log != null && log.leadership() instanceof Leadership.Leading;
     }
 
@@ -74,7 +74,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     /** Simulates a crash: closes the port first, then the log. */
-    void vanish() throws IOException {
+    void crash() throws IOException {
         server.close();
         if (log != null) log.abandon();
         log = null;

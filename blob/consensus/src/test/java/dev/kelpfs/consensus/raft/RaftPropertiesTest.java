@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RaftPropertiesTest {
     /** The library monitors process pauses, and by default closes its server after a one-minute pause. */
     @Test
-    void aMasterWhoseMachineWasSuspendedForADayTakesPartAgain() {
+    void survivesDayLongSuspend() {
         MasterMember self = new MasterMember(new ServerAddress("a", 9333, 19333), "1");
         var properties = RaftProperties.of(
                 new RaftSettings(Path.of("raft"), self, new UUID(1, 1), List.of(self), RaftSettings.ElectionTimeout.DEFAULT));

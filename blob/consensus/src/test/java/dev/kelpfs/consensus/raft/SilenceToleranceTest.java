@@ -23,15 +23,15 @@ import org.junit.jupiter.api.Test;
 /** Tests how long a follower tolerates a silent leader before it starts an election. */
 class SilenceToleranceTest {
     private static final Duration HEARTBEAT = Duration.ofMillis(100);
-    private static final int TURNS = 50;
+    private static final int TICKS = 50;
 
-    private final Time time = new Time();
+    private final FakeTicker time = new FakeTicker();
     private final Follower follower = new Follower();
     private final SilenceTolerance tolerance = new SilenceTolerance(time, HEARTBEAT);
     private final RaftServerProtocol watched = tolerance.watching(follower);
 
     /** A fake ticker that advances only on sleep. */
-    private static final class Time implements Ticker {
+    private static final class FakeTicker implements Ticker {
         private long nanos = 1;
 
         @Override
@@ -78,9 +78,9 @@ class SilenceToleranceTest {
     }
 
     /** Returns the requests delivered while the leader is silent for five seconds. */
-    private List<AppendEntriesRequestProto> arrivesInSilence() throws InterruptedException {
+    private List<AppendEntriesRequestProto> deliveredDuringSilence() throws InterruptedException {
         follower.arrived.clear();
-        for (int turn = 0; turn < TURNS; turn++) tolerance.turn();
+        for (int turn = 0; turn < TICKS; turn++) tolerance.tick();
         return follower.arrived;
     }
 
@@ -91,33 +91,33 @@ class SilenceToleranceTest {
     }
 
     @Test
-    void aLeaderThatWasNeverSlowIsReplacedAfterTheElectionTimeout() throws Exception {
+    void noGraceForLeaderThatWasNeverSlow() throws Exception {
         for (int i = 0; i < 3; i++) {
             leaderSends();
             time.sleep(HEARTBEAT);
         }
-        assertThat(arrivesInSilence()).isEmpty();
+        assertThat(deliveredDuringSilence()).isEmpty();
     }
 
     @Test
-    void aLeaderThatWasSlowIsKeptForTwiceItsLastPause() throws Exception {
+    void slowLeaderGetsTwiceItsLastPause() throws Exception {
         leaderIsSlow();
-        List<AppendEntriesRequestProto> repeated = arrivesInSilence();
+        List<AppendEntriesRequestProto> repeated = deliveredDuringSilence();
         assertThat(repeated).as("one per heartbeat interval for a second").hasSize(9);
         assertThat(repeated).allSatisfy(heartbeat -> assertThat(heartbeat.getEntriesCount()).isZero());
     }
 
     @Test
-    void aLeaderWhoseProcessHasEndedIsNotKept() throws Exception {
+    void noGraceForDeadLeader() throws Exception {
         leaderIsSlow();
         tolerance.leaderIsGone();
-        assertThat(arrivesInSilence()).isEmpty();
+        assertThat(deliveredDuringSilence()).isEmpty();
     }
 
     @Test
-    void aFormerLeaderIsNotKept() throws Exception {
+    void noGraceForDeposedLeader() throws Exception {
         leaderIsSlow();
         follower.result = AppendResult.NOT_LEADER;
-        assertThat(arrivesInSilence()).as("the first rejection is enough").hasSize(1);
+        assertThat(deliveredDuringSilence()).as("the first rejection is enough").hasSize(1);
     }
 }

@@ -22,8 +22,8 @@ class LeaderContactTest {
     }
 
     @Test
-    void onlyTheLeaderKnows() {
+    void onlyLeaderReportsContact() {
         assertThat(LeaderContact.of(true, Optional.empty(), Duration.ofMillis(100))).isEqualTo(LeaderContact.LEADS);
-        assertThat(LeaderContact.of(false, Optional.empty(), Duration.ofMillis(100)).words()).isEmpty();
+        assertThat(LeaderContact.of(false, Optional.empty(), Duration.ofMillis(100)).label()).isEmpty();
     }
 }

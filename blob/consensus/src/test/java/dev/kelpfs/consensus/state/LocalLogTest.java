@@ -42,7 +42,7 @@ class LocalLogTest extends StateLogContract {
         closeAll();
         LocalLog log = LocalLog.open(disk, DIRECTORY, Ticker.system(), "test", SMALL_LOG_BYTES);
         opened.add(log);
-        assertThat(log.tailWasCut()).isFalse();
+        assertThat(log.tailTruncated()).isFalse();
         return log;
     }
 
@@ -68,12 +68,12 @@ class LocalLogTest extends StateLogContract {
     }
 
     @Override
-    protected void mendDisk() {
+    protected void repairDisk() {
         broken.set(false);
     }
 
     @Test
-    void aSingleMasterLeadsAtOnce() throws Exception {
+    void standaloneMasterLeadsImmediately() throws Exception {
         StateLog log = open();
         assertThat(log.leadership()).isEqualTo(new Leadership.Leading(1));
         assertThat(log.holdsLease()).isTrue();
@@ -82,7 +82,7 @@ class LocalLogTest extends StateLogContract {
     }
 
     @Test
-    void anIncompleteLastEntryIsRemoved() throws Exception {
+    void truncatesTornLastEntry() throws Exception {
         MemoryDisk whole = new MemoryDisk();
         long intact;
         try (LocalLog log = open(whole)) {
@@ -95,14 +95,14 @@ class LocalLogTest extends StateLogContract {
             MemoryDisk torn = new MemoryDisk();
             write(torn, LOG, content, length);
             try (LocalLog log = open(torn)) {
-                assertThat(log.tailWasCut()).isTrue();
+                assertThat(log.tailTruncated()).isTrue();
                 assertThat(keys(log, 1)).isEqualTo(new ApplyResult.KeysReserved(101, 1));
             }
         }
     }
 
     @Test
-    void damageBeforeIntactCommandsIsRefusedWithFileAndOffset() throws Exception {
+    void rejectsMidLogCorruption() throws Exception {
         MemoryDisk whole = new MemoryDisk();
         try (LocalLog log = open(whole)) {
             for (int i = 0; i < 5; i++) keys(log, 100);
@@ -110,17 +110,17 @@ class LocalLogTest extends StateLogContract {
         byte[] content = read(whole, LOG);
         int lastBatch = content.length - (content.length - LogFile.HEADER_BYTES) / 5;
         for (int at = 0; at < lastBatch; at++) {
-            byte[] damaged = content.clone();
-            damaged[at] ^= 0x10;
+            byte[] corrupt = content.clone();
+            corrupt[at] ^= 0x10;
             MemoryDisk disk = new MemoryDisk();
-            write(disk, LOG, damaged, damaged.length);
+            write(disk, LOG, corrupt, corrupt.length);
             assertThatThrownBy(() -> open(disk)).isInstanceOf(IOException.class).hasMessageContaining(LOG.toString());
-            assertThat(read(disk, LOG)).isEqualTo(damaged);
+            assertThat(read(disk, LOG)).isEqualTo(corrupt);
         }
     }
 
     @Test
-    void aSnapshotWithoutItsLogIsRefused() throws Exception {
+    void rejectsSnapshotWithoutLog() throws Exception {
         MemoryDisk disk = new MemoryDisk();
         try (LocalLog log = LocalLog.open(disk, DIRECTORY, Ticker.system(), "test", 1)) {
             keys(log, 100);
@@ -131,22 +131,22 @@ class LocalLogTest extends StateLogContract {
     }
 
     @Test
-    void afterAnyCrashNoIdIsReusedAndNoCommitIsLost() throws Exception {
+    void crashNeverReusesIdsOrLosesCommits() throws Exception {
         Seed seed = Seed.announced("LocalLogTest");
         for (int run = 0; run < 400; run++) {
             RandomGenerator random = seed.derive(run).random();
             MemoryDisk disk = new MemoryDisk();
             long highestKnown = 0;
-            for (int life = 0; life < 4; life++) {
+            for (int restart = 0; restart < 4; restart++) {
                 FaultyDisk faulty = new FaultyDisk(disk, FaultPlan.crashAt(random.nextInt(1, 60), random.nextInt(100)));
-                highestKnown = live(faulty, highestKnown, random);
+                highestKnown = runUntilCrash(faulty, highestKnown, random);
                 disk = random.nextBoolean() ? faulty.afterProcessDeath() : faulty.afterPowerLoss(PowerLossChoices.random(random));
             }
         }
     }
 
     /** Reserves ids until the disk fails. Each range must be above all earlier ones. */
-    private static long live(Disk disk, long highestKnown, RandomGenerator random) throws Exception {
+    private static long runUntilCrash(Disk disk, long highestKnown, RandomGenerator random) throws Exception {
         long highest = highestKnown;
         try (LocalLog log = LocalLog.open(disk, DIRECTORY, Ticker.system(), "test", SMALL_LOG_BYTES)) {
             for (int i = 0; i < 40; i++) {

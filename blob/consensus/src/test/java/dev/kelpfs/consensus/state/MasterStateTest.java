@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class MasterStateTest {
     @Test
-    void equalCommandsGiveEqualStatesAlsoThroughASnapshot() throws Exception {
+    void applyIsDeterministicAcrossSnapshots() throws Exception {
         RandomGenerator random = Seed.announced("MasterStateTest").random();
         for (int round = 0; round < 50; round++) {
             MasterState straight = new MasterState();
@@ -34,7 +34,7 @@ class MasterStateTest {
     }
 
     @Test
-    void anEmptyStateIsRebuiltFromTheLog() throws Exception {
+    void replayRebuildsState() throws Exception {
         RandomGenerator random = Seed.announced("MasterStateTest").random();
         for (int round = 0; round < 50; round++) {
             MasterState state = new MasterState();
@@ -43,13 +43,13 @@ class MasterStateTest {
             MasterState rebuilt = new MasterState();
             for (MasterCommand command : StateReplay.commands(state.snapshot())) {
                 assertThat(rebuilt.clusterId()).isEmpty();
-                assertThat(rebuilt.apply(rebuilt.appliedIndex() + 1, command)).isNotInstanceOf(ApplyResult.Refused.class);
+                assertThat(rebuilt.apply(rebuilt.appliedIndex() + 1, command)).isNotInstanceOf(ApplyResult.Rejected.class);
             }
             assertThat(StateReplay.isSame(rebuilt.snapshot(), state.snapshot())).isTrue();
         }
         MasterState full = new MasterState();
-        full.apply(1, StateCommands.reserveVolumeIds(1, MasterState.LARGEST_VOLUME_ID - 1));
-        full.apply(2, StateCommands.reserveKeys(1, MasterState.LARGEST_KEY - 1));
+        full.apply(1, StateCommands.reserveVolumeIds(1, MasterState.MAX_VOLUME_ID - 1));
+        full.apply(2, StateCommands.reserveKeys(1, MasterState.MAX_KEY - 1));
         MasterState rebuilt = new MasterState();
         for (MasterCommand command : StateReplay.commands(full.snapshot())) rebuilt.apply(rebuilt.appliedIndex() + 1, command);
         assertThat(rebuilt.snapshot()).isEqualTo(full.snapshot());
@@ -73,9 +73,9 @@ class MasterStateTest {
         for (int id = 30_000; id < 31_000; id++) {
             change.addRemovedReplicas(ReplicaName.newBuilder().setNodeId(node).setVolumeId(id));
         }
-        assertThat(StateCommands.changesOfRegistry(ChangeRegistry.newBuilder().addNodes(change.getNodes(0)).build())).hasSize(1);
+        assertThat(StateCommands.splitRegistryChange(ChangeRegistry.newBuilder().addNodes(change.getNodes(0)).build())).hasSize(1);
         whole.apply(1, StateCommands.changeRegistry(change.build()));
-        for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) {
+        for (MasterCommand part : StateCommands.splitRegistryChange(change.build())) {
             assertThat(StateLog.tooLarge(part)).isEmpty();
             inParts.apply(inParts.appliedIndex() + 1, part);
         }
@@ -109,21 +109,21 @@ class MasterStateTest {
     }
 
     @Test
-    void invalidCommandsAreRefusedWithoutEffect() throws Exception {
+    void rejectsInvalidCommandsWithoutEffect() throws Exception {
         MasterState state = new MasterState();
-        state.apply(1, StateCommands.reserveKeys(1, MasterState.LARGEST_KEY - 10));
+        state.apply(1, StateCommands.reserveKeys(1, MasterState.MAX_KEY - 10));
         state.apply(2, StateCommands.reserveVolumeIds(1, 0xffff_ff00L));
         MasterSnapshot before = state.snapshot();
-        assertThat(state.apply(3, StateCommands.reserveKeys(11, 0))).isInstanceOf(ApplyResult.Refused.class);
-        assertThat(state.apply(4, StateCommands.reserveKeys(1, -5))).isInstanceOf(ApplyResult.Refused.class);
-        assertThat(state.apply(5, StateCommands.reserveKeys(0, 0))).isInstanceOf(ApplyResult.Refused.class);
-        assertThat(state.apply(6, StateCommands.reserveVolumeIds(1000, 0))).isInstanceOf(ApplyResult.Refused.class);
-        assertThat(state.apply(7, StateCommands.foundCluster(""))).isInstanceOf(ApplyResult.Refused.class);
+        assertThat(state.apply(3, StateCommands.reserveKeys(11, 0))).isInstanceOf(ApplyResult.Rejected.class);
+        assertThat(state.apply(4, StateCommands.reserveKeys(1, -5))).isInstanceOf(ApplyResult.Rejected.class);
+        assertThat(state.apply(5, StateCommands.reserveKeys(0, 0))).isInstanceOf(ApplyResult.Rejected.class);
+        assertThat(state.apply(6, StateCommands.reserveVolumeIds(1000, 0))).isInstanceOf(ApplyResult.Rejected.class);
+        assertThat(state.apply(7, StateCommands.foundCluster(""))).isInstanceOf(ApplyResult.Rejected.class);
         assertThat(state.snapshot()).isEqualTo(before.toBuilder().setAppliedIndex(7).build());
     }
 
     @Test
-    void theClusterIdIsSetOnce() throws Exception {
+    void setsClusterIdOnce() throws Exception {
         MasterState state = new MasterState();
         assertThat(state.apply(1, StateCommands.foundCluster("a"))).isEqualTo(new ApplyResult.Founded("a"));
         assertThat(state.apply(2, StateCommands.foundCluster("b"))).isEqualTo(new ApplyResult.Founded("a"));
@@ -131,7 +131,7 @@ class MasterStateTest {
     }
 
     @Test
-    void aNodeIsForgottenWithItsReplicasAndShardsUnlessItIsUp() throws Exception {
+    void forgetsOnlyDownNodeWithItsReplicasAndShards() throws Exception {
         MasterState state = new MasterState();
         RegisteredNode.Builder node = RegisteredNode.newBuilder().setId("a").setUp(true);
         state.apply(1, StateCommands.changeRegistry(ChangeRegistry.newBuilder().addNodes(node)
@@ -151,7 +151,7 @@ class MasterStateTest {
     }
 
     @Test
-    void aNewerVersionIsRefusedUnchanged() {
+    void rejectsNewerVersionWithoutEffect() {
         MasterState state = new MasterState();
         MasterCommand newer = StateCommands.reserveKeys(1, 0).toBuilder().setVersion(MasterState.VERSION + 1).build();
         assertThatThrownBy(() -> state.apply(1, newer)).isInstanceOf(UnknownVersionException.class).hasMessageContaining("newer");
@@ -168,7 +168,7 @@ class MasterStateTest {
         state.apply(1, StateCommands.changeRegistry(
                 ChangeRegistry.newBuilder().addNodes(RegisteredNode.newBuilder().setId("removed")).build()));
 
-        for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) state.apply(state.appliedIndex() + 1, part);
+        for (MasterCommand part : StateCommands.splitRegistryChange(change.build())) state.apply(state.appliedIndex() + 1, part);
 
         assertThat(state.snapshot().getFilersList()).isEqualTo(change.getFilersList());
         assertThat(state.snapshot().getNodesList()).hasSize(3001).noneMatch(node -> node.getId().equals("removed"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Contract tests for every {@link StateLog}. Subclasses open the log and inject disk failures. */
 public abstract class StateLogContract {
-    protected static final Duration LIMIT = Await.LONGEST;
+    protected static final Duration LIMIT = Await.MAX_TIMEOUT;
     private static final int MANY = 3000;
     /** More commands than any log will queue. */
     private static final int FLOOD = 20_000;
@@ -48,7 +48,7 @@ public abstract class StateLogContract {
      */
     protected abstract void breakDisk() throws Exception;
 
-    protected abstract void mendDisk() throws Exception;
+    protected abstract void repairDisk() throws Exception;
 
     @AfterEach
     void close() throws Exception {
@@ -65,10 +65,10 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void theStateIsEqualAfterEveryRestart() throws Exception {
+    void stateSurvivesRestarts() throws Exception {
         RandomGenerator random = Seed.announced("StateLogContract").random();
         MasterState expected = new MasterState();
-        for (int life = 0; life < 3; life++) {
+        for (int restart = 0; restart < 3; restart++) {
             StateLog log = open();
             assertThat(log.read(MasterState::snapshot)).isEqualTo(expected.snapshot());
             for (int i = 0; i < 100; i++) {
@@ -81,9 +81,9 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void snapshotsKeepTheStateAndOldOnesAreDeleted() throws Exception {
+    void snapshotsPreserveStateAndArePruned() throws Exception {
         MasterSnapshot last = new MasterState().snapshot();
-        for (int life = 0; life < 3; life++) {
+        for (int restart = 0; restart < 3; restart++) {
             StateLog log = open();
             assertThat(log.read(MasterState::snapshot)).isEqualTo(last);
             for (int i = 0; i < commandsBetweenSnapshots(); i += MANY) keys(log, MANY);
@@ -96,7 +96,7 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void listenersGetTheLeadershipAndAllItsChanges() throws Exception {
+    void notifiesLeadershipListeners() throws Exception {
         StateLog log = open();
         List<Leadership> seen = Collections.synchronizedList(new ArrayList<>());
         log.onLeadership(seen::add);
@@ -113,7 +113,7 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void aClosedLogRefusesCommandsButCanBeRead() throws Exception {
+    void closedLogRejectsCommandsButAllowsReads() throws Exception {
         StateLog log = open();
         get(log.propose(StateCommands.reserveKeys(7, 0)));
         log.close();
@@ -124,7 +124,7 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void everyCommandProposedWhileClosingGetsAResult() throws Exception {
+    void completesProposalsDuringClose() throws Exception {
         StateLog log = open();
         AtomicLong highest = new AtomicLong();
         List<Thread> proposers = new ArrayList<>();
@@ -136,7 +136,7 @@ public abstract class StateLogContract {
                     results.add(result);
                     try {
                         highest.accumulateAndGet(((ApplyResult.KeysReserved) get(result)).first(), Math::max);
-                    } catch (Exception refused) {
+                    } catch (Exception rejected) {
                         return;
                     }
                 }
@@ -152,25 +152,25 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void tooManyCommandsAreRefusedAndTheLogContinues() throws Exception {
+    void rejectsExcessCommandsAndContinues() throws Exception {
         StateLog log = open();
         List<CompletableFuture<ApplyResult>> results = new ArrayList<>();
         for (int i = 0; i < FLOOD; i++) results.add(log.propose(StateCommands.reserveKeys(1, 0)));
-        long taken = 0;
+        long accepted = 0;
         for (CompletableFuture<ApplyResult> result : results) {
             try {
-                assertThat(get(result)).isEqualTo(new ApplyResult.KeysReserved(++taken, 1));
-            } catch (ExecutionException refused) {
-                assertThat(refused).hasCauseInstanceOf(NotCommittedException.class);
+                assertThat(get(result)).isEqualTo(new ApplyResult.KeysReserved(++accepted, 1));
+            } catch (ExecutionException rejected) {
+                assertThat(rejected).hasCauseInstanceOf(NotCommittedException.class);
             }
         }
-        assertThat(taken).isPositive();
-        assertThat(log.read(MasterState::highestKey)).isEqualTo(taken);
-        assertThat(get(log.propose(StateCommands.reserveKeys(1, 0)))).isEqualTo(new ApplyResult.KeysReserved(taken + 1, 1));
+        assertThat(accepted).isPositive();
+        assertThat(log.read(MasterState::highestKey)).isEqualTo(accepted);
+        assertThat(get(log.propose(StateCommands.reserveKeys(1, 0)))).isEqualTo(new ApplyResult.KeysReserved(accepted + 1, 1));
     }
 
     @Test
-    void tooLargeCommandsAreRefusedAndTheLogContinues() throws Exception {
+    void rejectsOversizedCommandAndContinues() throws Exception {
         StateLog log = open();
         get(log.propose(StateCommands.foundCluster("c")));
         assertThat(get(log.propose(ofBytes(StateLog.MAX_COMMAND_BYTES)))).isEqualTo(new ApplyResult.Founded("c"));
@@ -184,7 +184,7 @@ public abstract class StateLogContract {
     }
 
     @Test
-    void afterAFailedWriteTheLogReportsTheFailureAndCommitsNothing() throws Exception {
+    void writeFailureIsReportedAndStopsCommits() throws Exception {
         StateLog log = open();
         List<Leadership> seen = Collections.synchronizedList(new ArrayList<>());
         log.onLeadership(seen::add);
@@ -199,7 +199,7 @@ public abstract class StateLogContract {
         assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0)))).hasCauseInstanceOf(NotCommittedException.class);
         assertThat(log.read(MasterState::highestKey)).isEqualTo(7);
         log.close();
-        mendDisk();
+        repairDisk();
         assertThat(open().read(MasterState::highestKey)).isEqualTo(7);
     }
 
@@ -212,8 +212,8 @@ public abstract class StateLogContract {
 
     /** Returns a command of the given size that is a no-op in an existing cluster. */
     private static MasterCommand ofBytes(int bytes) {
-        int around = StateCommands.foundCluster("x".repeat(bytes)).getSerializedSize() - bytes;
-        MasterCommand command = StateCommands.foundCluster("x".repeat(bytes - around));
+        int overhead = StateCommands.foundCluster("x".repeat(bytes)).getSerializedSize() - bytes;
+        MasterCommand command = StateCommands.foundCluster("x".repeat(bytes - overhead));
         assertThat(command.getSerializedSize()).isEqualTo(bytes);
         return command;
     }

@@ -33,8 +33,8 @@ public sealed interface AssignOutcome {
      * @param reason what is missing and what to do
      * @param noServers true if no volume server is connected, which is an outage and not a lack of capacity
      */
-    record Refused(String reason, boolean noServers) implements AssignOutcome {
-        public Refused(String reason) {
+    record Rejected(String reason, boolean noServers) implements AssignOutcome {
+        public Rejected(String reason) {
             this(reason, false);
         }
     }

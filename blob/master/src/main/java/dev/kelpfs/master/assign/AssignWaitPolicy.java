@@ -70,15 +70,15 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
                     ? new Step.Wait(left, false)
                     : retryLater("file keys are still being reserved; see the master's log for the cause of the delay");
             case Situation.WaitingForRegistry(var options) -> waitForRegistry(options, left);
-            case Situation.GrowthDisabled(var options) -> new Step.Respond(new AssignOutcome.Refused(
+            case Situation.GrowthDisabled(var options) -> new Step.Respond(new AssignOutcome.Rejected(
                     notFound(options) + "no writable volumes, and growth is disabled by master.volume_growth.disable;" + " create some with /vol/grow"));
             case Situation.Impossible(var options, var reason, var dataCenterKnown) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
-                    : new Step.Respond(dataCenterKnown ? new AssignOutcome.Refused(notFound(options) + reason)
+                    : new Step.Respond(dataCenterKnown ? new AssignOutcome.Rejected(notFound(options) + reason)
                             : new AssignOutcome.UnknownDataCenter(reason));
             case Situation.NoServer(var options, var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
-                    : new Step.Respond(new AssignOutcome.Refused(
+                    : new Step.Respond(new AssignOutcome.Rejected(
                             notFound(options) + reason, options.key().diskType().equals(DiskType.HDD)));
             case Situation.NoSlots(var options, var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, false)
@@ -100,7 +100,7 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
                 retryLater("no writable volumes for {" + options.key().describe() + "}, growth failed and will be retried: " + reason);
             case Growth.Result.Impossible(var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, true)
-                    : new Step.Respond(new AssignOutcome.Refused(notFound(options) + reason));
+                    : new Step.Respond(new AssignOutcome.Rejected(notFound(options) + reason));
             case Growth.Result.NoSlots(var reason) -> leftForServers.isPositive()
                     ? new Step.Wait(leftForServers, true)
                     : new Step.Respond(noSlots(options, reason));
@@ -113,7 +113,7 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
     }
 
     private static AssignOutcome noSlots(AssignOptions options, String reason) {
-        return new AssignOutcome.Refused(notFound(options) + "No writable volumes and no free volumes left for {"
+        return new AssignOutcome.Rejected(notFound(options) + "No writable volumes and no free volumes left for {"
                 + options.key().describe() + "}: " + reason);
     }
 

@@ -118,9 +118,9 @@ public final class Assigner {
                 case AssignWaitPolicy.Step.Respond(var outcome) -> {
                     return outcome;
                 }
-                case AssignWaitPolicy.Step.Wait(var longest, var growAgain) -> {
+                case AssignWaitPolicy.Step.Wait(var maxWait, var growAgain) -> {
                     if (growAgain) growth = null;
-                    Duration pause = longest.compareTo(POLL_INTERVAL) < 0 ? longest : POLL_INTERVAL;
+                    Duration pause = maxWait.compareTo(POLL_INTERVAL) < 0 ? maxWait : POLL_INTERVAL;
                     topology.changeSignal().await(version, pause.toNanos());
                 }
             }
@@ -176,8 +176,8 @@ public final class Assigner {
     }
 
     private boolean isDataCenterKnown(AssignOptions options) {
-        String wanted = options.constraints().dataCenter();
-        return wanted.isEmpty()
-                || topology.candidates(options.key().diskType()).stream().anyMatch(candidate -> candidate.dataCenter().equals(wanted));
+        String requested = options.constraints().dataCenter();
+        return requested.isEmpty()
+                || topology.candidates(options.key().diskType()).stream().anyMatch(candidate -> candidate.dataCenter().equals(requested));
     }
 }

@@ -46,7 +46,7 @@ public final class CollectionRemover {
          *
          * @param reason the cause and the remedy
          */
-        record Refused(String reason) implements Result {}
+        record Rejected(String reason) implements Result {}
 
         /**
          * Some volumes remain.
@@ -111,7 +111,7 @@ public final class CollectionRemover {
         }
         List<String> filers = absentFilers.get();
         if (!filers.isEmpty()) {
-            return new Result.Refused("collection \"" + collection + "\" may hold data for files whose filer is offline;" + " nothing was deleted. Start the filer or, if it is permanently lost, run cluster.forget" + " -filer=<host:port> in weed shell. Offline: " + String.join(", ", filers));
+            return new Result.Rejected("collection \"" + collection + "\" may hold data for files whose filer is offline;" + " nothing was deleted. Start the filer or, if it is permanently lost, run cluster.forget" + " -filer=<host:port> in weed shell. Offline: " + String.join(", ", filers));
         }
         List<Future<String>> deletions = new ArrayList<>();
         for (NodeLocation holder : holders) deletions.add(threads.submit(() -> removeOn(holder, collection)));

@@ -50,11 +50,11 @@ public final class GrpcForwarder {
      * @param idempotent whether the call is safe to retry
      * @throws StatusRuntimeException the leader's error, or {@link NotLeader} if there was no leader
      */
-    public <Q, A> A forward(MethodDescriptor<Q, A> method, Q request, boolean repeatable) throws InterruptedException {
+    public <Q, A> A forward(MethodDescriptor<Q, A> method, Q request, boolean idempotent) throws InterruptedException {
         try {
-            return waitQueue.atLeader(leader -> call(leader, method, request, repeatable));
-        } catch (LeaderWaitQueue.NoLeaderException nobody) {
-            throw NotLeader.status(String.valueOf(nobody.getMessage())).asRuntimeException();
+            return waitQueue.atLeader(leader -> call(leader, method, request, idempotent));
+        } catch (LeaderWaitQueue.NoLeaderException noLeader) {
+            throw NotLeader.status(String.valueOf(noLeader.getMessage())).asRuntimeException();
         } catch (InterruptedException | RuntimeException known) {
             throw known;
         } catch (Exception other) {
@@ -62,28 +62,28 @@ public final class GrpcForwarder {
         }
     }
 
-    private <Q, A> A call(LeaderTracker.Leader leader, MethodDescriptor<Q, A> method, Q request, boolean repeatable)
-            throws LeaderWaitQueue.NotDoneException, InterruptedException {
+    private <Q, A> A call(LeaderTracker.Leader leader, MethodDescriptor<Q, A> method, Q request, boolean idempotent)
+            throws LeaderWaitQueue.RetryableException, InterruptedException {
         ManagedChannel channel = channels.to(leader.address());
         boolean isVacuum = "VacuumVolume".equals(method.getBareMethodName());
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(isVacuum ? VACUUM_TIMEOUT_SECONDS : TIMEOUT_SECONDS, TimeUnit.SECONDS);
         Channel marked = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
         ListenableFuture<A> response = ClientCalls.futureUnaryCall(marked.newCall(method, options), request);
         try {
-            return responseWaiter.await(leader, response, repeatable);
+            return responseWaiter.await(leader, response, idempotent);
         } catch (ExecutionException failed) {
-            throw outcome(failed, repeatable);
-        } catch (LeaderResponseWaiter.LostException lost) {
+            throw outcome(failed, idempotent);
+        } catch (LeaderResponseWaiter.LeaderLostException lost) {
             throw Status.DEADLINE_EXCEEDED.withDescription(lost.getMessage()).asRuntimeException();
         }
     }
 
-    private static StatusRuntimeException outcome(Throwable failure, boolean repeatable) throws LeaderWaitQueue.NotDoneException {
+    private static StatusRuntimeException outcome(Throwable failure, boolean idempotent) throws LeaderWaitQueue.RetryableException {
         Status status = Status.fromThrowable(failure);
-        boolean refused = status.getCode() == Status.Code.UNAVAILABLE
+        boolean rejected = status.getCode() == Status.Code.UNAVAILABLE
                 && (NotLeader.is(status) || ConnectFailures.isUnsent(status));
-        if (refused || (repeatable && status.getCode() == Status.Code.UNAVAILABLE)) {
-            throw new LeaderWaitQueue.NotDoneException(String.valueOf(status.getDescription()), status.asRuntimeException());
+        if (rejected || (idempotent && status.getCode() == Status.Code.UNAVAILABLE)) {
+            throw new LeaderWaitQueue.RetryableException(String.valueOf(status.getDescription()), status.asRuntimeException());
         }
         return ErrorCode.of(failure).asRuntimeException(status);
     }

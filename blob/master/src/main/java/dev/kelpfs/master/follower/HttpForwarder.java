@@ -43,13 +43,13 @@ public final class HttpForwarder implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpForwarder.class);
     private static final String FORWARDED_FOR = "X-Forwarded-For";
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
-    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(130);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(130);
     /**
      * Timeouts for slow requests. A vacuum takes as long as the disks need, and the leader allows 30 minutes for an
      * upload.
      */
-    private static final Map<String, Duration> SLOW_PATH_LIMITS =
+    private static final Map<String, Duration> SLOW_PATH_TIMEOUTS =
             Map.of("/vol/vacuum", Duration.ofHours(24), "/submit", Duration.ofMinutes(31));
     private static final int SMALL_BODY_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
@@ -59,7 +59,7 @@ public final class HttpForwarder implements AutoCloseable {
             "host", "content-length", "date", "expect", "http2-settings");
 
     /** Paths that are not idempotent, even though clients call them with GET. */
-    private static final Set<String> NOT_REPEATABLE = Set.of("/vol/grow", "/vol/vacuum", "/col/delete", "/submit");
+    private static final Set<String> NON_IDEMPOTENT_PATHS = Set.of("/vol/grow", "/vol/vacuum", "/col/delete", "/submit");
 
     private final LeaderWaitQueue waitQueue;
     private final LeaderResponseWaiter responseWaiter;
@@ -91,7 +91,7 @@ public final class HttpForwarder implements AutoCloseable {
     private synchronized HttpClient client() {
         if (client == null) {
             client = outgoing.client()
-                    .connectTimeout(CONNECT_LIMIT)
+                    .connectTimeout(CONNECT_TIMEOUT)
                     .followRedirects(HttpClient.Redirect.NEVER)
                     .executor(threads)
                     .build();
@@ -126,19 +126,19 @@ public final class HttpForwarder implements AutoCloseable {
     public void warmUp() throws InterruptedException {
         try {
             waitQueue.atLeader(leader -> {
-                URI question = URI.create(outgoing.scheme() + leader.address().http() + "/cluster/healthz");
-                return client().send(HttpRequest.newBuilder(question).timeout(CONNECT_LIMIT).build(), BodyHandlers.discarding());
+                URI probeUri = URI.create(outgoing.scheme() + leader.address().http() + "/cluster/healthz");
+                return client().send(HttpRequest.newBuilder(probeUri).timeout(CONNECT_TIMEOUT).build(), BodyHandlers.discarding());
             });
         } catch (InterruptedException stopping) {
             throw stopping;
-        } catch (Exception notNow) {
-            LOG.debug("The leader did not respond to a liveness probe", notNow);
+        } catch (Exception failure) {
+            LOG.debug("The leader did not respond to a liveness probe", failure);
         }
     }
 
     private void handleLocally(Exchange exchange) {
         try {
-            if (!pendingLeadership.responds(exchange)) toLeader(exchange);
+            if (!pendingLeadership.tryRespond(exchange)) toLeader(exchange);
         } catch (Exception failed) {
             exchange.fail(failed);
         }
@@ -153,16 +153,16 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     private Response forward(Request request) throws Exception {
-        boolean repeatable = isRepeatable(request.isRead(), request.path());
+        boolean idempotent = isIdempotent(request.isRead(), request.path());
         Body body = Body.of(request);
         try {
-            return waitQueue.atLeader(leader -> ask(leader, request, body, repeatable && body.isWhole()));
-        } catch (LeaderWaitQueue.NoLeaderException nobody) {
-            return unavailable(String.valueOf(nobody.getMessage()));
-        } catch (LeaderResponseWaiter.LostException lost) {
+            return waitQueue.atLeader(leader -> forwardTo(leader, request, body, idempotent && body.isBuffered()));
+        } catch (LeaderWaitQueue.NoLeaderException noLeader) {
+            return unavailable(String.valueOf(noLeader.getMessage()));
+        } catch (LeaderResponseWaiter.LeaderLostException lost) {
             return Response.error(502, String.valueOf(lost.getMessage()));
-        } catch (IOException cut) {
-            return Response.error(502, "the leader did not respond: " + cut.getMessage() + "; the outcome of the request is unknown");
+        } catch (IOException failure) {
+            return Response.error(502, "the leader did not respond: " + failure.getMessage() + "; the outcome of the request is unknown");
         }
     }
 
@@ -171,19 +171,19 @@ public final class HttpForwarder implements AutoCloseable {
      *
      * @param read whether the method is GET or HEAD
      */
-    static boolean isRepeatable(boolean read, String path) {
-        return path.equals("/dir/assign") || (read && !NOT_REPEATABLE.contains(path));
+    static boolean isIdempotent(boolean read, String path) {
+        return path.equals("/dir/assign") || (read && !NON_IDEMPOTENT_PATHS.contains(path));
     }
 
     private static Response unavailable(String reason) {
         return Response.json(503, "{\"error\":" + JsonText.quote(reason) + "}").header("Retry-After", "1");
     }
 
-    private Response ask(LeaderTracker.Leader leader, Request request, Body body, boolean repeatable)
-            throws IOException, InterruptedException, LeaderWaitQueue.NotDoneException, LeaderResponseWaiter.LostException {
+    private Response forwardTo(LeaderTracker.Leader leader, Request request, Body body, boolean idempotent)
+            throws IOException, InterruptedException, LeaderWaitQueue.RetryableException, LeaderResponseWaiter.LeaderLostException {
         String target = ForwardedTarget.of(request.rawPath(), request.rawQuery());
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(outgoing.scheme() + leader.address().http() + target))
-                .timeout(SLOW_PATH_LIMITS.getOrDefault(request.path(), RESPONSE_LIMIT))
+                .timeout(SLOW_PATH_TIMEOUTS.getOrDefault(request.path(), RESPONSE_TIMEOUT))
                 .method(method(request), body.publisher());
         for (Map.Entry<String, String> header : request.headers()) {
             boolean passed = !HOP_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))
@@ -193,17 +193,17 @@ public final class HttpForwarder implements AutoCloseable {
         String peer = request.remoteAddress().getAddress().getHostAddress();
         builder.header(FORWARDED_FOR, request.header(FORWARDED_FOR).map(before -> before + ", " + peer).orElse(peer));
         builder.header(FORWARDED, self.http());
-        HttpResponse<InputStream> response = send(builder.build(), leader, repeatable, body);
+        HttpResponse<InputStream> response = send(builder.build(), leader, idempotent, body);
         if (response.headers().firstValue(NOT_LEADER).isPresent()) {
             response.body().close();
-            if (body.isWhole()) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " is not the leader", null);
+            if (body.isBuffered()) throw new LeaderWaitQueue.RetryableException(leader.address().http() + " is not the leader", null);
             return unavailable("the leader changed while the request was in flight; try again shortly");
         }
         try {
             return response(response, request);
-        } catch (IOException cut) {
-            if (repeatable) throw new LeaderWaitQueue.NotDoneException("the response from " + leader.address().http() + " was truncated: " + cut, cut);
-            throw cut;
+        } catch (IOException failure) {
+            if (idempotent) throw new LeaderWaitQueue.RetryableException("the response from " + leader.address().http() + " was truncated: " + failure, failure);
+            throw failure;
         }
     }
 
@@ -213,19 +213,19 @@ public final class HttpForwarder implements AutoCloseable {
      * for {@code /submit}, which has no effect without POST.
      */
     private static String method(Request request) {
-        boolean changes = request.isRead() && !isRepeatable(true, request.path()) && !request.path().equals("/submit");
+        boolean changes = request.isRead() && !isIdempotent(true, request.path()) && !request.path().equals("/submit");
         return changes ? "POST" : request.method().name();
     }
 
-    private HttpResponse<InputStream> send(HttpRequest request, LeaderTracker.Leader leader, boolean repeatable, Body body)
-            throws IOException, InterruptedException, LeaderWaitQueue.NotDoneException, LeaderResponseWaiter.LostException {
+    private HttpResponse<InputStream> send(HttpRequest request, LeaderTracker.Leader leader, boolean idempotent, Body body)
+            throws IOException, InterruptedException, LeaderWaitQueue.RetryableException, LeaderResponseWaiter.LeaderLostException {
         try {
-            return responseWaiter.await(leader, client().sendAsync(request, BodyHandlers.ofInputStream()), repeatable);
+            return responseWaiter.await(leader, client().sendAsync(request, BodyHandlers.ofInputStream()), idempotent);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             boolean notSent = body.isUnsent() && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
-            if (notSent || (repeatable && cause instanceof IOException)) {
-                throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " did not respond: " + cause, cause);
+            if (notSent || (idempotent && cause instanceof IOException)) {
+                throw new LeaderWaitQueue.RetryableException(leader.address().http() + " did not respond: " + cause, cause);
             }
             throw cause instanceof IOException known ? known : new IOException(cause);
         }
@@ -269,13 +269,13 @@ public final class HttpForwarder implements AutoCloseable {
 
     /** A request body. Small bodies are buffered so that they can be resent; larger ones are streamed once. */
     private static final class Body {
-        private final byte[] whole;
+        private final byte[] buffered;
         private final BodyReader rest;
         private final boolean small;
         private boolean readStarted;
 
-        private Body(byte[] whole, BodyReader rest, boolean small) {
-            this.whole = whole;
+        private Body(byte[] buffered, BodyReader rest, boolean small) {
+            this.buffered = buffered;
             this.rest = rest;
             this.small = small;
         }
@@ -288,7 +288,7 @@ public final class HttpForwarder implements AutoCloseable {
             return new Body(content.array(), BodyReader.empty(), true);
         }
 
-        boolean isWhole() {
+        boolean isBuffered() {
             return small;
         }
 
@@ -298,7 +298,7 @@ public final class HttpForwarder implements AutoCloseable {
         }
 
         BodyPublisher publisher() {
-            if (small) return whole.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(whole);
+            if (small) return buffered.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(buffered);
             return BodyPublishers.ofInputStream(() -> {
                 readStarted = true;
                 return new ReaderStream(rest);

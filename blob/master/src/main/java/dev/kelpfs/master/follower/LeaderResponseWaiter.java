@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * outcome is unknown. Thread-safe; calls block.
  */
 public final class LeaderResponseWaiter {
-    private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
     private final LeaderTracker leaderTracker;
     private final Predicate<ServerAddress> isAlive;
@@ -41,10 +41,10 @@ public final class LeaderResponseWaiter {
     }
 
     /** Thrown when the master handling a request has lost leadership and stopped responding. The outcome is unknown. */
-    static final class LostException extends Exception {
+    static final class LeaderLostException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private LostException(Leader leader, Throwable cause) {
+        private LeaderLostException(Leader leader, Throwable cause) {
             super(leader.address().http() + " is no longer the leader and did not respond; the outcome of the request is unknown", cause);
         }
     }
@@ -55,29 +55,29 @@ public final class LeaderResponseWaiter {
      * @param idempotent whether the request is safe to retry
      * @throws ExecutionException if the request failed while that master was still the leader
      */
-    <A> A await(Leader leader, Future<A> response, boolean repeatable)
-            throws ExecutionException, InterruptedException, LeaderWaitQueue.NotDoneException, LostException {
+    <A> A await(Leader leader, Future<A> response, boolean idempotent)
+            throws ExecutionException, InterruptedException, LeaderWaitQueue.RetryableException, LeaderLostException {
         AtomicBoolean probing = new AtomicBoolean();
         Runnable check = () -> {
-            if (repeatable && leaderTracker.current().filter(leader::equals).isEmpty()) response.cancel(true);
-            if (!repeatable && !leads(leader.address()) && probing.compareAndSet(false, true)) cancelWhenDead(leader.address(), response);
+            if (idempotent && leaderTracker.current().filter(leader::equals).isEmpty()) response.cancel(true);
+            if (!idempotent && !isLeader(leader.address()) && probing.compareAndSet(false, true)) cancelWhenDead(leader.address(), response);
         };
-        try (LeaderTracker.Listening _ = leaderTracker.onChange(check)) {
+        try (LeaderTracker.Registration _ = leaderTracker.onChange(check)) {
             check.run();
             return response.get();
-        } catch (CancellationException anotherLeads) {
-            throw cancelled(leader, repeatable, anotherLeads);
+        } catch (CancellationException leaderChanged) {
+            throw cancelled(leader, idempotent, leaderChanged);
         } catch (ExecutionException failed) {
             // Some futures report a cancellation as the cause of an ExecutionException.
-            if (failed.getCause() instanceof CancellationException anotherLeads) throw cancelled(leader, repeatable, anotherLeads);
+            if (failed.getCause() instanceof CancellationException leaderChanged) throw cancelled(leader, idempotent, leaderChanged);
             throw failed;
         }
     }
 
-    private static LostException cancelled(Leader leader, boolean repeatable, CancellationException cause)
-            throws LeaderWaitQueue.NotDoneException {
-        if (repeatable) throw new LeaderWaitQueue.NotDoneException(leader.address().http() + " is no longer the leader", cause);
-        return new LostException(leader, cause);
+    private static LeaderLostException cancelled(Leader leader, boolean idempotent, CancellationException cause)
+            throws LeaderWaitQueue.RetryableException {
+        if (idempotent) throw new LeaderWaitQueue.RetryableException(leader.address().http() + " is no longer the leader", cause);
+        return new LeaderLostException(leader, cause);
     }
 
     /** Cancels the request once the master handling it has lost leadership and stopped responding to probes. */
@@ -86,8 +86,8 @@ public final class LeaderResponseWaiter {
             threads.execute(() -> {
                 try {
                     while (!response.isDone()) {
-                        ticker.sleep(PROBE_PAUSE);
-                        if (!leads(master) && !response.isDone() && !isAlive.test(master)) response.cancel(true);
+                        ticker.sleep(PROBE_INTERVAL);
+                        if (!isLeader(master) && !response.isDone() && !isAlive.test(master)) response.cancel(true);
                     }
                 } catch (InterruptedException stopping) {
                     response.cancel(true);
@@ -98,7 +98,7 @@ public final class LeaderResponseWaiter {
         }
     }
 
-    private boolean leads(ServerAddress master) {
+    private boolean isLeader(ServerAddress master) {
         return leaderTracker.current().map(Leader::address).equals(Optional.of(master));
     }
 }

@@ -91,12 +91,12 @@ public final class LeaderTracker {
      * @param failed the leader to exclude, or null to accept any
      * @return the leader, or empty on timeout
      */
-    public Optional<Leader> await(@Nullable Leader failed, Duration longest) throws InterruptedException {
+    public Optional<Leader> await(@Nullable Leader failed, Duration timeout) throws InterruptedException {
         long start = ticker.nanos();
         lock.lock();
         try {
             while (current.isEmpty() || current.get().equals(failed)) {
-                long left = longest.toNanos() - ticker.since(start).toNanos();
+                long left = timeout.toNanos() - ticker.since(start).toNanos();
                 if (left <= 0) return Optional.empty();
                 changed.await(left, TimeUnit.NANOSECONDS);
             }
@@ -107,7 +107,7 @@ public final class LeaderTracker {
     }
 
     /** Registers a listener for leader changes. It must be fast. */
-    public Listening onChange(Runnable action) {
+    public Registration onChange(Runnable action) {
         Long listenerId = nextListenerId.getAndIncrement();
         listeners.put(listenerId, action);
         return () -> listeners.remove(listenerId);
@@ -115,7 +115,7 @@ public final class LeaderTracker {
 
     /** A listener registration. Closing it removes the listener. */
     @FunctionalInterface
-    public interface Listening extends AutoCloseable {
+    public interface Registration extends AutoCloseable {
         @Override
         void close();
     }

@@ -25,10 +25,10 @@ public final class LeaderWaitQueue {
      * Backoff before retrying a leader that rejected a request, unless another leader appears first. Such a leader has
      * usually just been elected and is about to start its term. The backoff grows with the number of queued requests.
      */
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
-    private static final Duration RETRY_PAUSE_PER_WAITING = Duration.ofNanos(100_000);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(10);
+    private static final Duration BACKOFF_PER_WAITER = Duration.ofNanos(100_000);
     /** Overall deadline after which no further leader is tried, regardless of how the time was spent. */
-    private static final Duration TOTAL_LIMIT = Duration.ofSeconds(30);
+    private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(30);
 
     private final LeaderTracker leaderTracker;
     private final QuorumStatus quorum;
@@ -56,7 +56,7 @@ public final class LeaderWaitQueue {
 
     /** One attempt against one leader. */
     @FunctionalInterface
-    public interface Try<A> {
+    public interface Attempt<A> {
         /**
          * Sends the request.
          *
@@ -66,10 +66,10 @@ public final class LeaderWaitQueue {
     }
 
     /** Thrown when an attempt failed and is safe to retry. */
-    public static final class NotDoneException extends Exception {
+    public static final class RetryableException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        public NotDoneException(String reason, @Nullable Throwable cause) {
+        public RetryableException(String reason, @Nullable Throwable cause) {
             super(reason, cause);
         }
     }
@@ -84,7 +84,7 @@ public final class LeaderWaitQueue {
     }
 
     /** Sends the request to the leader, failing over to the next leader until one responds or the time runs out. */
-    public <A> A atLeader(Try<A> request) throws Exception {
+    public <A> A atLeader(Attempt<A> request) throws Exception {
         if (!inFlight.tryAcquire()) {
             throw new NoLeaderException(MAX_IN_FLIGHT + " requests are already in flight to the leader; try again shortly");
         }
@@ -95,7 +95,7 @@ public final class LeaderWaitQueue {
         }
     }
 
-    private <A> A tryUntilTimeout(Try<A> request) throws Exception {
+    private <A> A tryUntilTimeout(Attempt<A> request) throws Exception {
         long start = ticker.nanos();
         // Time that a former leader spent on the request does not count as waiting for a leader.
         Duration left = leaderTracker.hasSeenLeader() ? WAIT_AFTER_LEADER_LOSS : WAIT_AFTER_START;
@@ -103,8 +103,8 @@ public final class LeaderWaitQueue {
         String reason = "no leader is known";
         while (true) {
             if (quorum.needsAdministrator()) throw new NoLeaderException(quorum.waitReason());
-            if (!left.isPositive() || ticker.since(start).compareTo(TOTAL_LIMIT) > 0) throw new NoLeaderException(failureMessage(reason));
-            Duration wait = failed == null || left.compareTo(retryPause()) < 0 ? left : retryPause();
+            if (!left.isPositive() || ticker.since(start).compareTo(TOTAL_TIMEOUT) > 0) throw new NoLeaderException(failureMessage(reason));
+            Duration wait = failed == null || left.compareTo(retryBackoff()) < 0 ? left : retryBackoff();
             long waitedFrom = ticker.nanos();
             Optional<Leader> leader = await(failed, wait);
             left = left.minus(ticker.since(waitedFrom));
@@ -112,23 +112,23 @@ public final class LeaderWaitQueue {
             if (leader.isEmpty()) continue;
             try {
                 return request.at(leader.get());
-            } catch (NotDoneException notDone) {
+            } catch (RetryableException retryable) {
                 failed = leader.get();
-                reason = String.valueOf(notDone.getMessage());
+                reason = String.valueOf(retryable.getMessage());
             }
         }
     }
 
-    private Duration retryPause() {
-        return RETRY_PAUSE.plusNanos(RETRY_PAUSE_PER_WAITING.toNanos() * (MAX_WAITING - waiting.availablePermits()));
+    private Duration retryBackoff() {
+        return RETRY_BACKOFF.plusNanos(BACKOFF_PER_WAITER.toNanos() * (MAX_WAITING - waiting.availablePermits()));
     }
 
-    private Optional<Leader> await(@Nullable Leader failed, Duration longest) throws InterruptedException, NoLeaderException {
+    private Optional<Leader> await(@Nullable Leader failed, Duration timeout) throws InterruptedException, NoLeaderException {
         Optional<Leader> now = leaderTracker.current();
         if (now.isPresent() && !now.get().equals(failed)) return now;
         if (!waiting.tryAcquire()) throw new NoLeaderException(MAX_WAITING + " requests are already waiting for a leader; try again shortly");
         try {
-            return leaderTracker.await(failed, longest);
+            return leaderTracker.await(failed, timeout);
         } finally {
             waiting.release();
         }

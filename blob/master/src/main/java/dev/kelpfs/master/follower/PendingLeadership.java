@@ -18,5 +18,5 @@ public interface PendingLeadership {
      *
      * @return false if this master is not the leader, in which case nothing was done
      */
-    boolean responds(Exchange exchange) throws Exception;
+    boolean tryRespond(Exchange exchange) throws Exception;
 }

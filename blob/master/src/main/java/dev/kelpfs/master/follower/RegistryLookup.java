@@ -31,11 +31,11 @@ public final class RegistryLookup {
             Optional<LocatedVolume> shards = erasureCoded(state.registry(), volume.bits());
             // A regular replica alongside a complete set of shards is older than the shards.
             boolean complete = shards.isPresent() && shards.get().locations().size() >= ShardRatio.DEFAULT.total();
-            return complete ? shards : whole(state.registry(), volume.bits()).or(() -> shards);
+            return complete ? shards : regular(state.registry(), volume.bits()).or(() -> shards);
         });
     }
 
-    private static Optional<LocatedVolume> whole(Registry registry, int volume) {
+    private static Optional<LocatedVolume> regular(Registry registry, int volume) {
         List<NodeLocation> locations = new ArrayList<>();
         String collection = "";
         for (String nodeId : registry.holders(volume)) {
@@ -56,9 +56,9 @@ public final class RegistryLookup {
         if (held.isEmpty()) return Optional.empty();
         List<NodeLocation> locations = new ArrayList<>();
         for (int shard = 0; shard < Integer.SIZE; shard++) {
-            for (RegisteredShards ofNode : held) {
-                boolean isThere = (ofNode.getShardBits() >>> shard & 1) == 1;
-                if (isThere) registry.node(ofNode.getNodeId()).ifPresent(node -> locations.add(location(node)));
+            for (RegisteredShards nodeShards : held) {
+                boolean hasShard = (nodeShards.getShardBits() >>> shard & 1) == 1;
+                if (hasShard) registry.node(nodeShards.getNodeId()).ifPresent(node -> locations.add(location(node)));
             }
         }
         return found(held.getFirst().getCollection(), locations);

@@ -27,7 +27,7 @@ public final class FollowerVolumeMap implements AutoCloseable {
     /** The client type reported to the masters, which do not count it as a cluster member. */
     private static final String KIND = "master.follower";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_REQUESTS = 1000;
 
     private final List<ServerAddress> masters;
@@ -48,7 +48,7 @@ public final class FollowerVolumeMap implements AutoCloseable {
     public static FollowerVolumeMap follow(List<ServerAddress> masters, ServerAddress self, RpcChannels channels, Ticker ticker) {
         ClientOptions defaults = ClientOptions.of(masters);
         ClientOptions options =
-                new ClientOptions(masters, TIMEOUT, REQUEST_LIMIT, defaults.chunks(), defaults.habits(), ticker, defaults.tls());
+                new ClientOptions(masters, TIMEOUT, REQUEST_TIMEOUT, defaults.chunks(), defaults.behavior(), ticker, defaults.tls());
         return new FollowerVolumeMap(List.copyOf(masters), ClusterVolumeMap.follow(options, KIND, self.http(), channels));
     }
 
@@ -59,26 +59,26 @@ public final class FollowerVolumeMap implements AutoCloseable {
     }
 
     /** Queries the masters for volumes that are missing from the local map. Blocks for at most a few seconds. */
-    public Function<VolumeId, Found> ask(Set<VolumeId> volumes) {
+    public Function<VolumeId, Found> lookUp(Set<VolumeId> volumes) {
         if (!requests.tryAcquire()) {
             Found busy = new Found.Unknown(MAX_REQUESTS + " lookups are already in flight to the masters; try again shortly");
             return volume -> busy;
         }
         try {
-            ClusterVolumeMap.LookupResult answer = map.ask(volumes);
-            return volume -> found(answer, volume);
-        } catch (KelpException nobody) {
-            Found unsure = new Found.Unknown("this master.follower does not know the volume, and the master lookup failed: " + nobody.getMessage() + "; try again shortly");
-            return volume -> unsure;
+            ClusterVolumeMap.LookupResult result = map.lookUp(volumes);
+            return volume -> found(result, volume);
+        } catch (KelpException noMaster) {
+            Found unknown = new Found.Unknown("this master.follower does not know the volume, and the master lookup failed: " + noMaster.getMessage() + "; try again shortly");
+            return volume -> unknown;
         } finally {
             requests.release();
         }
     }
 
-    private static Found found(ClusterVolumeMap.LookupResult answer, VolumeId volume) {
-        List<Location> servers = answer.found().getOrDefault(volume, List.of());
+    private static Found found(ClusterVolumeMap.LookupResult result, VolumeId volume) {
+        List<Location> servers = result.found().getOrDefault(volume, List.of());
         if (!servers.isEmpty()) return found(servers);
-        String reason = answer.away().get(volume);
+        String reason = result.unavailable().get(volume);
         return reason == null ? new Found.NotFound() : new Found.Unavailable(reason);
     }
 

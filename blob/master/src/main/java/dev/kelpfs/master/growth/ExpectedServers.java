@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /** Waits for volume servers that {@link GrowthReadiness} still expects to connect. Thread-safe. */
 final class ExpectedServers {
     /** Time allowed for new volumes to reach the registry, which they must do before they are writable. */
-    private static final Duration FOR_REGISTRY = Duration.ofSeconds(2);
+    private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(2);
     /** Maximum time that volume creation is deferred, even if servers keep connecting. */
     private static final Duration MAX_HOLD = Duration.ofSeconds(5);
 
@@ -45,8 +45,8 @@ final class ExpectedServers {
         }
         long startNanos = ticker.nanos();
         long seen = topology.changeSignal().version();
-        while (topology.isWaitingForRegistry(key) && ticker.since(startNanos).compareTo(FOR_REGISTRY) < 0) {
-            topology.changeSignal().await(seen, FOR_REGISTRY.toNanos());
+        while (topology.isWaitingForRegistry(key) && ticker.since(startNanos).compareTo(REGISTRY_TIMEOUT) < 0) {
+            topology.changeSignal().await(seen, REGISTRY_TIMEOUT.toNanos());
             seen = topology.changeSignal().version();
         }
     }

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
  */
 final class GrowthPlan {
     /** Number of volumes to create when a layout is running low. */
-    private static final int A_FEW = 2;
+    private static final int TOP_UP_VOLUMES = 2;
     /** A step is only taken if the free slots could hold it this many times. */
-    private static final int LEFT_FREE = 2;
+    private static final int HEADROOM_FACTOR = 2;
 
     /** A group of volumes to create with the same constraints. */
     record Step(PlacementConstraints constraints, int volumes) {}
@@ -41,16 +41,16 @@ final class GrowthPlan {
         List<Step> steps = new ArrayList<>();
         ReplicaPlacement replication = layout.key().replication();
         int missing = missing(layout, settings.threshold());
-        if (missing > 0 && free(candidates) >= (long) missing * replication.copies()) {
+        if (missing > 0 && free(candidates) >= (long) missing * replication.replicaCount()) {
             steps.add(new Step(new PlacementConstraints(replication, layout.key().diskType(), "", "", ""), missing));
         }
         boolean byCenter = replication.otherRacks() > 0;
         Set<Area> areas = candidates.stream().map(candidate -> area(candidate, byCenter))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        Set<Area> areasWithRoom = layout.areasWithRoom().stream()
+        Set<Area> areasWithRoom = layout.areasWithSpace().stream()
                 .map(area -> byCenter ? new Area(area.dataCenter(), "") : area).collect(Collectors.toSet());
         int each = layout.requested() > 0 ? Math.ceilDiv(layout.requested(), Math.max(1, areas.size()))
-                : Math.min(A_FEW, settings.volumesFor(replication.copies()));
+                : Math.min(TOP_UP_VOLUMES, settings.volumesFor(replication.replicaCount()));
         for (Area area : areas) {
             PlacementConstraints constraints = new PlacementConstraints(replication, layout.key().diskType(), area.dataCenter(),
                     area.rack(), "");
@@ -58,16 +58,16 @@ final class GrowthPlan {
                     && PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen;
             if (possible) steps.add(new Step(constraints, each));
         }
-        return steps.isEmpty() ? stepsForCriticalServers(layout, candidates, random) : leavingRoom(steps, candidates);
+        return steps.isEmpty() ? stepsForCriticalServers(layout, candidates, random) : withinHeadroom(steps, candidates);
     }
 
     /**
      * Drops steps that would use more than half of the free slots, which are reserved for layouts with waiting clients.
      */
-    private static List<Step> leavingRoom(List<Step> steps, List<CandidateNode> candidates) {
+    private static List<Step> withinHeadroom(List<Step> steps, List<CandidateNode> candidates) {
         long free = free(candidates);
         return steps.stream()
-                .filter(step -> (long) LEFT_FREE * step.volumes() * step.constraints().replication().copies() <= free)
+                .filter(step -> (long) HEADROOM_FACTOR * step.volumes() * step.constraints().replication().replicaCount() <= free)
                 .toList();
     }
 
@@ -82,7 +82,7 @@ final class GrowthPlan {
      */
     static List<Step> stepsForCriticalServers(LayoutCapacity layout, List<CandidateNode> candidates, RandomGenerator random) {
         if (layout.writable() < 2) return List.of();
-        return leavingRoom(layout.criticalServers().stream().sorted()
+        return withinHeadroom(layout.criticalServers().stream().sorted()
                 .map(server -> PlacementConstraints.without(server, layout.key().replication(), layout.key().diskType()))
                 .filter(constraints -> PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen)
                 .map(constraints -> new Step(constraints, 1)).toList(), candidates);
@@ -90,10 +90,10 @@ final class GrowthPlan {
 
     /** Returns how many writable volumes the layout lacks, or soon will, relative to the requested number. */
     private static int missing(LayoutCapacity layout, double threshold) {
-        int wanted = layout.requested();
-        if (wanted > layout.writable()) return wanted - layout.writable();
-        boolean soonTooFew = wanted > 0 && layout.writable() < 2 * wanted && layout.crowded() + A_FEW > threshold * layout.writable();
-        return soonTooFew ? A_FEW : 0;
+        int requested = layout.requested();
+        if (requested > layout.writable()) return requested - layout.writable();
+        boolean soonTooFew = requested > 0 && layout.writable() < 2 * requested && layout.crowded() + TOP_UP_VOLUMES > threshold * layout.writable();
+        return soonTooFew ? TOP_UP_VOLUMES : 0;
     }
 
     private static Area area(CandidateNode candidate, boolean byCenter) {

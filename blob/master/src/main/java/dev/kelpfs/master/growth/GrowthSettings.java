@@ -29,8 +29,8 @@ public record GrowthSettings(
     }
 
     /** Returns the number of volumes that one growth creates for the given replica count. */
-    public int volumesFor(int copies) {
-        return switch (copies) {
+    public int volumesFor(int replicas) {
+        return switch (replicas) {
             case 1 -> copy1;
             case 2 -> copy2;
             case 3 -> copy3;

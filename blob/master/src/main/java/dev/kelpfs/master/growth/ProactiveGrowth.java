@@ -30,17 +30,17 @@ import org.slf4j.LoggerFactory;
 public final class ProactiveGrowth implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProactiveGrowth.class);
     /** Delay before the first check, which gives servers time to connect. */
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(15);
-    private static final int PAUSE_SECONDS = 5 * 60;
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(15);
+    private static final int INTERVAL_SECONDS = 5 * 60;
     /** Maximum jitter, so that masters that were started together do not check at the same time. */
-    private static final int RANDOM_SECONDS = 30;
+    private static final int JITTER_SECONDS = 30;
     /** Delay after a server connects, so that others started with it can connect too. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
     /**
      * The delay after a server connects is extended by this multiple of the last check's duration. Checking millions of
      * volumes delays heartbeats, so it must not run continuously while servers keep connecting.
      */
-    private static final int PAUSE_PER_CHECK = 20;
+    private static final int CHECK_BACKOFF_FACTOR = 20;
     /**
      * Maximum number of layouts that grow proactively at a time. It is below the overall growth limit, leaving capacity
      * for client requests.
@@ -57,7 +57,7 @@ public final class ProactiveGrowth implements AutoCloseable {
     private final Ticker ticker;
     private final ExecutorService threads;
     private final Supplier<? extends Set<String>> absentCollections;
-    private final Supplier<Duration> pause;
+    private final Supplier<Duration> interval;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition checkSignal;
     /** True if a check was requested ahead of schedule. */
@@ -81,7 +81,7 @@ public final class ProactiveGrowth implements AutoCloseable {
     public ProactiveGrowth(
             GrowthSettings settings, LiveTopology topology, VolumeGrower grower, BooleanSupplier isLeader, long preallocateBytes,
             RandomGenerator random, Ticker ticker, ExecutorService threads, Supplier<? extends Set<String>> absentCollections,
-            Supplier<Duration> pause) {
+            Supplier<Duration> interval) {
         this.settings = settings;
         this.topology = topology;
         this.grower = grower;
@@ -91,7 +91,7 @@ public final class ProactiveGrowth implements AutoCloseable {
         this.ticker = ticker;
         this.threads = threads;
         this.absentCollections = absentCollections;
-        this.pause = pause;
+        this.interval = interval;
         this.checkSignal = ticker.newCondition(lock);
     }
 
@@ -106,7 +106,7 @@ public final class ProactiveGrowth implements AutoCloseable {
 
             @Override
             public Duration get() {
-                Duration next = first ? FIRST_PAUSE : Duration.ofSeconds(PAUSE_SECONDS + random.nextInt(RANDOM_SECONDS));
+                Duration next = first ? INITIAL_DELAY : Duration.ofSeconds(INTERVAL_SECONDS + random.nextInt(JITTER_SECONDS));
                 first = false;
                 return next;
             }
@@ -149,7 +149,7 @@ public final class ProactiveGrowth implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        ticker.sleep(SETTLE_TIME.plusNanos(checkNanos * PAUSE_PER_CHECK));
+        ticker.sleep(SETTLE_TIME.plusNanos(checkNanos * CHECK_BACKOFF_FACTOR));
         lock.lockInterruptibly();
         try {
             checkRequested = false;
@@ -161,11 +161,11 @@ public final class ProactiveGrowth implements AutoCloseable {
 
     private void work() {
         try {
-            long due = ticker.nanos() + pause.get().toNanos();
+            long due = ticker.nanos() + interval.get().toNanos();
             while (true) {
                 boolean early = awaitCheck(due) && !fullCheckUnfinished;
                 fullCheckUnfinished = false;
-                if (!early) due = ticker.nanos() + pause.get().toNanos();
+                if (!early) due = ticker.nanos() + interval.get().toNanos();
                 for (Duration wait = grower.untilReady(); !wait.isZero(); wait = grower.untilReady()) ticker.sleep(wait);
                 if (!isLeader.getAsBoolean() || settings.disabled()) continue;
                 try {

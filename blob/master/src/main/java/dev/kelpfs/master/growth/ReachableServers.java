@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  */
 final class ReachableServers {
     /** Maximum number of placement retries after chosen servers failed to respond. */
-    private static final int MAX_MORE_CHOICES = 4;
+    private static final int MAX_PLACEMENT_RETRIES = 4;
 
     private final LiveTopology topology;
     private final ReplicatedVolumeCreation volumeCreation;
@@ -73,7 +73,7 @@ final class ReachableServers {
                     .filter(servers -> servers.stream().anyMatch(server -> unresponsive.containsKey(server.nodeId()))).toList();
             bad.forEach(servers -> topology.release(request.key().diskType(), servers));
             placements.removeAll(bad);
-            if (choices == MAX_MORE_CHOICES) return new Placement(placements, PlacementResult.Unavailable.ofServers(avoided.values()));
+            if (choices == MAX_PLACEMENT_RETRIES) return new Placement(placements, PlacementResult.Unavailable.ofServers(avoided.values()));
         }
     }
 
@@ -108,14 +108,14 @@ final class ReachableServers {
 
     /** Probes the chosen servers and returns the unresponsive ones, with reasons. */
     private Map<String, String> unresponsive(List<List<CandidateNode>> placements) throws InterruptedException {
-        Map<String, Future<String>> asked = new LinkedHashMap<>();
+        Map<String, Future<String>> probes = new LinkedHashMap<>();
         for (List<CandidateNode> servers : placements) {
             for (CandidateNode server : servers) {
-                asked.computeIfAbsent(server.nodeId(), id -> threads.submit(() -> volumeCreation.checkReachable(id)));
+                probes.computeIfAbsent(server.nodeId(), id -> threads.submit(() -> volumeCreation.checkReachable(id)));
             }
         }
         Map<String, String> unresponsive = new LinkedHashMap<>();
-        for (Map.Entry<String, Future<String>> one : asked.entrySet()) {
+        for (Map.Entry<String, Future<String>> one : probes.entrySet()) {
             String reason = outcome(one.getValue());
             if (!reason.isEmpty()) unresponsive.put(one.getKey(), reason);
         }

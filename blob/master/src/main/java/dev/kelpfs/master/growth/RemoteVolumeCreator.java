@@ -15,7 +15,7 @@ import java.time.Duration;
 public final class RemoteVolumeCreator implements VolumeCreator {
     /** Creating an empty volume takes milliseconds; preallocating a large one takes longer. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-    private static final Duration REACH_DEADLINE = Duration.ofSeconds(1);
+    private static final Duration PING_DEADLINE = Duration.ofSeconds(1);
     private static final Duration PREALLOCATING_DEADLINE = Duration.ofSeconds(60);
 
     private final VolumeServerCalls servers;
@@ -44,12 +44,12 @@ public final class RemoteVolumeCreator implements VolumeCreator {
 
     private void ping(NodeLocation server) throws IOException {
         try {
-            servers.call(server, REACH_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
+            servers.call(server, PING_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
         } catch (IOException failed) {
             // A server that does not support ping has still responded.
-            boolean answered = failed.getCause() instanceof StatusRuntimeException refused
-                    && refused.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-            if (!answered) throw failed;
+            boolean responded = failed.getCause() instanceof StatusRuntimeException rpcFailure
+                    && rpcFailure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+            if (!responded) throw failed;
         }
     }
 

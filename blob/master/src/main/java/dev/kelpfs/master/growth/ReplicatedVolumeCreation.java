@@ -67,7 +67,7 @@ public final class ReplicatedVolumeCreation {
             String failure = location.isEmpty() ? nodeId + " disconnected before volume " + id + " was created on it"
                     : createOn(location.get(), id, request);
             if (!failure.isEmpty()) {
-                created.forEach(server -> removeCopy(server, id));
+                created.forEach(server -> removeReplica(server, id));
                 onFailure.run();
                 return failure;
             }
@@ -86,13 +86,13 @@ public final class ReplicatedVolumeCreation {
     String checkReachable(String nodeId) {
         Optional<NodeLocation> location = topology.location(nodeId);
         if (location.isEmpty()) return nodeId + " disconnected";
-        long begun = ticker.nanos();
+        long startNanos = ticker.nanos();
         try {
             creator.checkReachable(location.get());
             return "";
         } catch (IOException failed) {
             String reason = String.valueOf(failed.getMessage());
-            backoff.failed(nodeId, begun, reason);
+            backoff.failed(nodeId, startNanos, reason);
             return reason;
         }
     }
@@ -113,7 +113,7 @@ public final class ReplicatedVolumeCreation {
 
     private String allocate(NodeLocation server, VolumeId id, GrowthRequest request) {
         LayoutKey key = request.key();
-        long begun = ticker.nanos();
+        long startNanos = ticker.nanos();
         try {
             creator.create(server, AllocateVolumeRequest.newBuilder()
                     .setVolumeId(id.bits())
@@ -127,14 +127,14 @@ public final class ReplicatedVolumeCreation {
                     .build());
         } catch (IOException failed) {
             String reason = String.valueOf(failed.getMessage());
-            backoff.failed(server.nodeId(), begun, reason);
+            backoff.failed(server.nodeId(), startNanos, reason);
             return reason;
         }
         backoff.succeeded(server.nodeId());
         return "";
     }
 
-    private void removeCopy(NodeLocation server, VolumeId id) {
+    private void removeReplica(NodeLocation server, VolumeId id) {
         try {
             creator.remove(server, id);
         } catch (IOException failed) {

@@ -13,12 +13,12 @@ import java.util.Optional;
  * a few seconds must not be excluded for a minute. Thread-safe.
  */
 final class ServerBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     /** Maximum number of tracked failures; beyond this, all are cleared. */
     private static final int MAX_SERVERS = 10_000;
 
-    private record Failure(long sinceNanos, Duration pause, String reason) {}
+    private record Failure(long sinceNanos, Duration backoff, String reason) {}
 
     private final Ticker ticker;
     @GuardedBy("this")
@@ -33,12 +33,12 @@ final class ServerBackoff {
      *
      * @param startNanos the start time of the failed call
      */
-    synchronized void failed(String nodeId, long begunNanos, String reason) {
+    synchronized void failed(String nodeId, long startNanos, String reason) {
         Failure before = failures.get(nodeId);
-        if (before != null && begunNanos - before.sinceNanos < 0) return;
-        Duration pause = before == null ? FIRST : shorter(before.pause.plus(before.pause), MAX_PAUSE);
+        if (before != null && startNanos - before.sinceNanos < 0) return;
+        Duration backoff = before == null ? INITIAL_BACKOFF : shorter(before.backoff.plus(before.backoff), MAX_BACKOFF);
         if (before == null && failures.size() >= MAX_SERVERS) failures.clear();
-        failures.put(nodeId, new Failure(ticker.nanos(), pause, reason));
+        failures.put(nodeId, new Failure(ticker.nanos(), backoff, reason));
     }
 
     synchronized void succeeded(String nodeId) {
@@ -48,7 +48,7 @@ final class ServerBackoff {
     /** Returns the reason for the server's last failure while it is excluded, and empty otherwise. */
     synchronized Optional<String> reason(String nodeId) {
         Failure failure = failures.get(nodeId);
-        if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.pause) >= 0) return Optional.empty();
+        if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.backoff) >= 0) return Optional.empty();
         return Optional.of(failure.reason);
     }
 

@@ -34,13 +34,13 @@ public final class VolumeGrower {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeGrower.class);
     private static final int MAX_GROWTHS = 64;
     /** Maximum number of volumes created concurrently across all growths. */
-    private static final int MAX_AT_ONCE = 64;
+    private static final int MAX_CONCURRENT_CREATIONS = 64;
     /** Maximum number of rounds when retrying on other servers after failures. */
     private static final int MAX_ROUNDS = 4;
     private static final String COLLECTION_DELETED = "its collection was deleted in the meantime";
-    private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
+    private static final Duration RETRY_BACKOFF = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 10_000;
-    private static final int SHARES_OF_ROOM = 3;
+    private static final int FREE_SLOT_DIVISOR = 3;
 
     private final GrowthSettings settings;
     private final LiveTopology topology;
@@ -51,7 +51,7 @@ public final class VolumeGrower {
     private final ExpectedServers expectedServers;
     private final Ticker ticker;
     private final ExecutorService threads;
-    private final Semaphore creationPermits = new Semaphore(MAX_AT_ONCE);
+    private final Semaphore creationPermits = new Semaphore(MAX_CONCURRENT_CREATIONS);
 
     /** Per layout, the end time of the last growth that created no volumes. */
     private final Map<LayoutKey, Long> lastFailures = new ConcurrentHashMap<>();
@@ -179,7 +179,7 @@ public final class VolumeGrower {
      * volume.
      */
     public void growIfCrowded(GrowthRequest request) {
-        if (settings.disabled() || hasRoom(request) || failedRecently(request.key())) return;
+        if (settings.disabled() || hasSpace(request) || failedRecently(request.key())) return;
         grow(request);
     }
 
@@ -189,11 +189,11 @@ public final class VolumeGrower {
      */
     public void growIfSmall(GrowthRequest request) {
         LayoutKey key = request.key();
-        int missing = settings.volumesFor(key.replication().copies()) - topology.writable(key).size();
+        int missing = settings.volumesFor(key.replication().replicaCount()) - topology.writable(key).size();
         if (missing <= 0 || settings.disabled() || !beginsWithOne(key) || failedRecently(key)) return;
         synchronized (running) {
             if (isGrowing(key) || beingDeleted.contains(key.collection().text())) return;
-            int volumes = (int) Math.min(missing, shareOfRoom(key));
+            int volumes = (int) Math.min(missing, freeSlotShare(key));
             if (volumes > 0) grow(new GrowthRequest(key, request.constraints(), volumes, request.preallocateBytes(), 0, true));
             else recordResult(key, new Growth.Result.NoSlots("too few free slots"));
         }
@@ -210,7 +210,7 @@ public final class VolumeGrower {
     /** Returns whether a growth of the layout failed recently. It would fail again, and some space is still left. */
     private boolean failedRecently(LayoutKey key) {
         Long since = lastFailures.get(key);
-        return since != null && ticker.nanos() - since < RETRY_PAUSE.toNanos();
+        return since != null && ticker.nanos() - since < RETRY_BACKOFF.toNanos();
     }
 
     /** Resets the backoff of a server that has just connected. */
@@ -219,8 +219,8 @@ public final class VolumeGrower {
     }
 
     /** Returns whether an uncrowded volume satisfies the constraints, so that no growth is needed. */
-    private boolean hasRoom(GrowthRequest request) {
-        return topology.writable(request.key()).hasRoom(request.constraints());
+    private boolean hasSpace(GrowthRequest request) {
+        return topology.writable(request.key()).hasSpace(request.constraints());
     }
 
     private void run(Growth growth) {
@@ -229,10 +229,10 @@ public final class VolumeGrower {
         try {
             topology.addLayout(request.key());
             expectedServers.awaitReady(request.key());
-            boolean isNeeded = request.evenIfWritable() || !hasRoom(request);
+            boolean isNeeded = request.evenIfWritable() || !hasSpace(request);
             result = isNeeded ? create(growth) : new Growth.Result.Grown(0, 0, "");
-        } catch (NotCommittedException refused) {
-            result = new Growth.Result.Failed("failed to reserve volume ids: " + refused.getMessage());
+        } catch (NotCommittedException notCommitted) {
+            result = new Growth.Result.Failed("failed to reserve volume ids: " + notCommitted.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             result = new Growth.Result.Failed("this master is shutting down");
@@ -275,16 +275,16 @@ public final class VolumeGrower {
     private Growth.Result create(Growth growth) throws NotCommittedException, InterruptedException {
         GrowthRequest request = growth.request();
         if (request.volumes() == 0 && beginsWithOne(request.key()) && !topology.hasVolumes(request.key())) return create(growth, 1);
-        int most = request.volumes() > 0 ? request.volumes() : settings.volumesFor(request.key().replication().copies());
+        int maxVolumes = request.volumes() > 0 ? request.volumes() : settings.volumesFor(request.key().replication().replicaCount());
         // Servers that are started together connect one after another, and the first must not get all the volumes.
-        boolean inTwoSteps = most > 1 && !request.evenIfWritable() && expectedServers.hasRecentConnections() && mayWaitForServers();
+        boolean inTwoSteps = maxVolumes > 1 && !request.evenIfWritable() && expectedServers.hasRecentConnections() && mayWaitForServers();
         if (!inTwoSteps) return create(growth, count(request));
         Growth.Result first = create(growth, 1);
         if (!(first instanceof Growth.Result.Grown(int volumes, int replicas, var _))) return first;
         growth.setWaitingForServers(true);
         topology.changeSignal().advance();
         try {
-            expectedServers.await(() -> growth.isCancelled() || (!topology.isWaitingForRegistry(request.key()) && !hasRoom(request)));
+            expectedServers.await(() -> growth.isCancelled() || (!topology.isWaitingForRegistry(request.key()) && !hasSpace(request)));
         } finally {
             growth.setWaitingForServers(false);
         }
@@ -301,12 +301,12 @@ public final class VolumeGrower {
     private int count(GrowthRequest request) {
         if (request.volumes() > 0) return request.volumes();
         LayoutKey key = request.key();
-        return Math.clamp(shareOfRoom(key), 1, settings.volumesFor(key.replication().copies()));
+        return Math.clamp(freeSlotShare(key), 1, settings.volumesFor(key.replication().replicaCount()));
     }
 
-    private long shareOfRoom(LayoutKey key) {
+    private long freeSlotShare(LayoutKey key) {
         long free = topology.candidates(key.diskType()).stream().mapToLong(CandidateNode::availableSlots).filter(slots -> slots > 0).sum();
-        return free / key.replication().copies() / SHARES_OF_ROOM;
+        return free / key.replication().replicaCount() / FREE_SLOT_DIVISOR;
     }
 
     /** Returns whether another growth may wait for servers, leaving enough growths for other requests. */
@@ -318,23 +318,23 @@ public final class VolumeGrower {
 
     private Growth.Result create(Growth growth, int count) throws NotCommittedException, InterruptedException {
         GrowthRequest request = growth.request();
-        int copies = request.key().replication().copies();
-        int made = 0;
+        int replicaCount = request.key().replication().replicaCount();
+        int created = 0;
         String shortfall = "";
-        for (int round = 0; round < MAX_ROUNDS && made < count && !growth.isCancelled(); round++) {
-            ReachableServers.Placement placement = reachableServers.reserve(request, count - made);
+        for (int round = 0; round < MAX_ROUNDS && created < count && !growth.isCancelled(); round++) {
+            ReachableServers.Placement placement = reachableServers.reserve(request, count - created);
             if (placement.placements().isEmpty()) {
                 // The previous round's failure is more informative than "no other servers are left".
-                if (made == 0 && shortfall.isEmpty()) return result(placement);
+                if (created == 0 && shortfall.isEmpty()) return result(placement);
                 break;
             }
             Round outcome = createAll(growth, placement.placements());
-            made += outcome.made;
+            created += outcome.created;
             shortfall = !outcome.failure.isEmpty() ? outcome.failure : placement.reason();
             if (outcome.failure.isEmpty()) break;
         }
-        if (made == 0) return new Growth.Result.Failed(shortfall.isEmpty() ? COLLECTION_DELETED : shortfall);
-        return new Growth.Result.Grown(made, made * copies, made < count ? shortfall : "");
+        if (created == 0) return new Growth.Result.Failed(shortfall.isEmpty() ? COLLECTION_DELETED : shortfall);
+        return new Growth.Result.Grown(created, created * replicaCount, created < count ? shortfall : "");
     }
 
     /**
@@ -342,7 +342,7 @@ public final class VolumeGrower {
      *
      * @param failure the reason that some volumes were not created, or empty if all were
      */
-    private record Round(int made, String failure) {}
+    private record Round(int created, String failure) {}
 
     private Round createAll(Growth growth, List<List<CandidateNode>> placements) throws NotCommittedException, InterruptedException {
         GrowthRequest request = growth.request();
@@ -360,14 +360,14 @@ public final class VolumeGrower {
             for (List<CandidateNode> servers : placements.subList(next, placements.size()))
                 topology.release(request.key().diskType(), servers);
         }
-        int made = 0;
+        int created = 0;
         String failure = "";
         for (Future<String> one : creations) {
             String reason = ReachableServers.outcome(one);
-            if (reason.isEmpty()) made++;
+            if (reason.isEmpty()) created++;
             else failure = reason;
         }
-        return new Round(made, failure);
+        return new Round(created, failure);
     }
 
     /**

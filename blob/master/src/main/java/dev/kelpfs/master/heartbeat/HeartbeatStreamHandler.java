@@ -18,34 +18,34 @@ import org.slf4j.LoggerFactory;
 final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStreamHandler.class);
     private final HeartbeatStreams streams;
-    private final HeartbeatSession session = new HeartbeatSession(this::end, KelpPeerHeader.isCalling());
+    private final HeartbeatSession session = new HeartbeatSession(this::end, KelpPeerHeader.isKelpCaller());
     /**
      * Responses are sent and the stream is closed from different threads, so this field and {@link #closed} are guarded
      * by {@code this}.
      */
     @GuardedBy("this")
-    private final StreamObserver<HeartbeatResponse> answers;
+    private final StreamObserver<HeartbeatResponse> responses;
     @GuardedBy("this")
     private boolean closed;
     /** Confined to the thread that handles heartbeats. */
     private String name = "(no heartbeat received)";
 
-    HeartbeatStreamHandler(HeartbeatStreams streams, StreamObserver<HeartbeatResponse> answers) {
+    HeartbeatStreamHandler(HeartbeatStreams streams, StreamObserver<HeartbeatResponse> responses) {
         this.streams = streams;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     @Override
     public void onNext(Heartbeat heartbeat) {
         streams.metrics().heartbeat("total");
-        if (!streams.leadership().leads()) {
+        if (!streams.leadership().isLeader()) {
             redirectToLeader();
             return;
         }
         countHeartbeat(heartbeat);
         // Record the ids first, so that by the time a volume becomes writable, none of its existing keys can be
         // assigned again.
-        streams.keys().seen(heartbeat.getMaxFileKey());
+        streams.keys().observe(heartbeat.getMaxFileKey());
         noteVolumeIds(heartbeat);
         HeartbeatOutcome outcome = streams.topology().processHeartbeat(session, heartbeat);
         switch (outcome) {
@@ -61,7 +61,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
                 respond(HeartbeatResponse.newBuilder().addAllDuplicatedUuids(ids).build());
                 fail(Status.ALREADY_EXISTS.withDescription("directories " + ids + " belong to " + other));
             }
-            case HeartbeatOutcome.Refused(var reason) -> {
+            case HeartbeatOutcome.Rejected(var reason) -> {
                 streams.metrics().heartbeat("error");
                 fail(Status.INVALID_ARGUMENT.withDescription(reason));
             }
@@ -90,13 +90,13 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     }
 
     private void noteVolumeIds(Heartbeat heartbeat) {
-        heartbeat.getVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
-        heartbeat.getNewVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
+        heartbeat.getVolumesList().forEach(volume -> streams.volumeIds().observe(volume.getId()));
+        heartbeat.getNewVolumesList().forEach(volume -> streams.volumeIds().observe(volume.getId()));
         // Include volumes that a server has stopped serving, because their files may still be on its disks.
-        heartbeat.getDeletedVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
-        heartbeat.getChangedVolumesList().forEach(volume -> streams.volumeIds().seen(volume.getId()));
-        heartbeat.getEcShardsList().forEach(shards -> streams.volumeIds().seen(shards.getId()));
-        heartbeat.getNewEcShardsList().forEach(shards -> streams.volumeIds().seen(shards.getId()));
+        heartbeat.getDeletedVolumesList().forEach(volume -> streams.volumeIds().observe(volume.getId()));
+        heartbeat.getChangedVolumesList().forEach(volume -> streams.volumeIds().observe(volume.getId()));
+        heartbeat.getEcShardsList().forEach(shards -> streams.volumeIds().observe(shards.getId()));
+        heartbeat.getNewEcShardsList().forEach(shards -> streams.volumeIds().observe(shards.getId()));
     }
 
     private void redirectToLeader() {
@@ -106,8 +106,8 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     }
 
     @Override
-    public void onError(Throwable cut) {
-        disconnected("its stream failed: " + Status.fromThrowable(cut));
+    public void onError(Throwable failure) {
+        disconnected("its stream failed: " + Status.fromThrowable(failure));
         finish();
     }
 
@@ -128,19 +128,19 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     }
 
     private synchronized void respond(HeartbeatResponse response) {
-        if (!closed) answers.onNext(response);
+        if (!closed) responses.onNext(response);
     }
 
     private synchronized void complete() {
         if (closed) return;
         finish();
-        answers.onCompleted();
+        responses.onCompleted();
     }
 
     private synchronized void fail(Status status) {
         if (closed) return;
         finish();
-        answers.onError(status.asRuntimeException());
+        responses.onError(status.asRuntimeException());
     }
 
     private synchronized void finish() {

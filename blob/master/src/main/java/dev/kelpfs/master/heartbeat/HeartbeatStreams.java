@@ -39,10 +39,10 @@ public final class HeartbeatStreams implements AutoCloseable {
     }
 
     /** Handles a new stream from a volume server. */
-    public StreamObserver<Heartbeat> open(StreamObserver<HeartbeatResponse> answers) {
+    public StreamObserver<Heartbeat> open(StreamObserver<HeartbeatResponse> responses) {
         // With a cancel handler set, gRPC drops a response to a disconnected server instead of throwing an exception.
-        if (answers instanceof ServerCallStreamObserver<HeartbeatResponse> call) call.setOnCancelHandler(() -> { });
-        HeartbeatStreamHandler stream = new HeartbeatStreamHandler(this, answers);
+        if (responses instanceof ServerCallStreamObserver<HeartbeatResponse> call) call.setOnCancelHandler(() -> { });
+        HeartbeatStreamHandler stream = new HeartbeatStreamHandler(this, responses);
         open.add(stream);
         return stream;
     }

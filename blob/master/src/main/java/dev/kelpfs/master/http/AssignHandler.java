@@ -45,7 +45,7 @@ final class AssignHandler {
 
     /** Parses the assignment options, which {@code /vol/grow} also accepts. */
     static AssignParameters form(MasterParameters parameters) {
-        parameters.requireEffect();
+        parameters.validate();
         OptionalLong memoryMap = parameters.number("memoryMapMaxSizeMb");
         if (memoryMap.orElse(0) < 0 || memoryMap.orElse(0) > MAX_UINT32) {
             throw new IllegalArgumentException("memoryMapMaxSizeMb must be between 0 and " + MAX_UINT32 + ", got " + memoryMap.orElse(0));
@@ -65,7 +65,7 @@ final class AssignHandler {
                 error(503, reason, parameters).header("Retry-After", Integer.toString(seconds));
             case AssignOutcome.NotLeading() -> notLeading(parameters);
             case AssignOutcome.UnknownDataCenter(var reason) -> error(400, reason, parameters);
-            case AssignOutcome.Refused(var reason, var _) -> error(406, reason, parameters);
+            case AssignOutcome.Rejected(var reason, var _) -> error(406, reason, parameters);
         };
     }
 

@@ -21,7 +21,7 @@ final class ClusterStatusJson {
      *     if none
      */
     static String of(LeadershipStatus leadership, String waitsFor) {
-        boolean leads = leadership.leads();
+        boolean leads = leadership.isLeader();
         List<MemberProgress> masters = leadership.masters();
         return JsonObject.of(json -> {
             if (leads) json.put("IsLeader", true);
@@ -40,7 +40,7 @@ final class ClusterStatusJson {
     private static String master(MemberProgress master) {
         return JsonObject.of(json -> {
             json.put("Address", master.address().http());
-            if (master.leads()) json.put("Leads", true);
+            if (master.isLeader()) json.put("Leads", true);
             master.entriesBehind().ifPresent(entries -> json.put("EntriesBehind", entries));
             master.silentFor().ifPresent(silent -> json.put("SilentMillis", silent.toMillis()));
         });

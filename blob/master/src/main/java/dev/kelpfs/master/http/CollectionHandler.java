@@ -55,7 +55,7 @@ final class CollectionHandler {
         return switch (remover.remove(name)) {
             case CollectionRemover.Result.Removed _ -> Response.of(204);
             case CollectionRemover.Result.Unknown() -> MasterResponses.error(400, "collection " + name + " does not exist", parameters);
-            case CollectionRemover.Result.Refused(var reason) -> MasterResponses.error(409, reason, parameters);
+            case CollectionRemover.Result.Rejected(var reason) -> MasterResponses.error(409, reason, parameters);
             case CollectionRemover.Result.Incomplete(var reason) -> MasterResponses.error(500, reason, parameters);
         };
     }
@@ -66,7 +66,7 @@ final class CollectionHandler {
                 .put("Version", KelpVersion.full())
                 .put("Collection", name)
                 .put("TotalSize", replicas * sizeLimitBytes)
-                .put("FileCount", layouts.stream().mapToLong(CollectionSummary.Usage::allCopiesLiveFiles).sum())
-                .put("UsedSize", layouts.stream().mapToLong(CollectionSummary.Usage::allCopiesLiveBytes).sum());
+                .put("FileCount", layouts.stream().mapToLong(CollectionSummary.Usage::physicalLiveFiles).sum())
+                .put("UsedSize", layouts.stream().mapToLong(CollectionSummary.Usage::physicalLiveBytes).sum());
     }
 }

@@ -44,7 +44,7 @@ public final class FollowerRoutes {
     private FollowerRoutes(Parts parts) {
         this.parts = parts;
         this.lookup = new LookupHandler(
-                new VolumeLocator(parts.locate, askTheLeader -> VolumeLocator.Holders.NONE, () -> false)::find,
+                new VolumeLocator(parts.locate, volume -> VolumeLocator.Holders.NONE, () -> false)::find,
                 parts.access.volumeWrites(), parts.access.volumeReads(), parts.random, parts.scheme);
     }
 
@@ -119,7 +119,7 @@ public final class FollowerRoutes {
         return page.paragraph("Term " + leadership.term() + ", cluster " + leadership.clusterId())
                 .paragraph(waitsFor.isEmpty() ? "" : "Waiting: " + waitsFor)
                 .badParagraph(leadership.failure())
-                .paragraph(leadership.remark())
+                .paragraph(leadership.warning())
                 .response();
     }
 }

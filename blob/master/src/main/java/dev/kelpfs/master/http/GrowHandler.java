@@ -41,7 +41,7 @@ final class GrowHandler {
         if (count == 0) return grown(0, parameters);
         long free = topology.candidates(request.key().diskType()).stream().mapToLong(CandidateNode::freeSlots).filter(slots -> slots > 0)
                 .sum();
-        long needed = count * request.key().replication().copies();
+        long needed = count * request.key().replication().replicaCount();
         if (free < needed) {
             return MasterResponses.error(406, "only " + free + " volumes left, not enough for " + needed + "; start another volume server, or raise a server's volume limit (-max of weed volume," + " -volume.max of weed server)", parameters);
         }
@@ -49,8 +49,8 @@ final class GrowHandler {
             case Growth.Result.Grown(var _, int replicas, String shortfall) -> shortfall.isEmpty()
                     ? grown(replicas, parameters)
                     : MasterResponses.error(406, "only " + replicas + " volumes were created: " + shortfall, parameters);
-            case Growth.Result.Impossible(var reason) -> refused(reason, parameters);
-            case Growth.Result.NoSlots(var reason) -> refused(reason, parameters);
+            case Growth.Result.Impossible(var reason) -> rejected(reason, parameters);
+            case Growth.Result.NoSlots(var reason) -> rejected(reason, parameters);
             case Growth.Result.Failed(var reason) -> MasterResponses.error(406, reason, parameters);
             case Growth.Result.Running() -> MasterResponses.error(503,
                     "the volumes are still being created; see /dir/status for those that are ready", parameters).header("Retry-After", "10");
@@ -81,7 +81,7 @@ final class GrowHandler {
         return MasterResponses.json(200, JsonObject.of(json -> json.put("count", replicas)), parameters);
     }
 
-    private static Response refused(String reason, MasterParameters parameters) {
+    private static Response rejected(String reason, MasterParameters parameters) {
         return MasterResponses.error(406, "No matching data node found! " + reason, parameters);
     }
 }

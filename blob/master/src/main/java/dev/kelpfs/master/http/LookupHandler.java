@@ -52,7 +52,7 @@ final class LookupHandler {
 
     /** Returns the requested volume, or empty if the parameters do not name a valid one. */
     static Optional<VolumeId> requestedVolume(MasterParameters parameters) {
-        return volumeId(asked(parameters));
+        return volumeId(requestedId(parameters));
     }
 
     /** Like {@link #canRespond}, but for {@link #redirect}. */
@@ -72,7 +72,7 @@ final class LookupHandler {
         return locate.apply(id, parameters.text("collection")) instanceof Found.Available;
     }
 
-    private static String asked(MasterParameters parameters) {
+    private static String requestedId(MasterParameters parameters) {
         String fileId = parameters.text("fileId");
         String volume = fileId.isEmpty() ? parameters.text("volumeId") : fileId;
         int comma = volume.indexOf(',');
@@ -83,12 +83,12 @@ final class LookupHandler {
 
     Response lookup(MasterParameters parameters) {
         String fileId = parameters.text("fileId");
-        String requested = asked(parameters);
+        String requested = requestedId(parameters);
         Optional<VolumeId> id = volumeId(requested);
         if (id.isEmpty()) return notFound(requested, "Unknown volume id " + requested + missingIdHint(requested), parameters);
         return switch (locate.apply(id.get(), parameters.text("collection"))) {
             case Found.Available(var where) -> found(fileId, requested, where, parameters);
-            case Found.Unavailable away -> unavailable(requested, away.reason(), parameters);
+            case Found.Unavailable offline -> unavailable(requested, offline.reason(), parameters);
             case Found.NotFound() -> notFound(requested, "volume id " + requested + " not found", parameters);
             case Found.Unknown(var reason) -> unavailable(requested, reason, parameters).header(HttpForwarder.NOT_LEADER, "1");
         };
@@ -98,7 +98,7 @@ final class LookupHandler {
         List<String> locations = where.locations().stream().map(LookupHandler::location).toList();
         Response response = MasterResponses.json(200, JsonObject.of(json ->
                 json.put("volumeOrFileId", requested).raw("locations", JsonText.array(locations))), parameters);
-        String token = (parameters.text("read").equals("yes") ? readTokens : writeTokens).signWritten(fileId);
+        String token = (parameters.text("read").equals("yes") ? readTokens : writeTokens).signVerbatim(fileId);
         return token.isEmpty() ? response : response.header("Authorization", "Bearer " + token);
     }
 
@@ -115,7 +115,7 @@ final class LookupHandler {
         if (id.isEmpty()) return missing(volume, "Unknown volume id " + volume, parameters);
         return switch (locate.apply(id.get(), parameters.text("collection"))) {
             case Found.Available(var where) -> redirect(where.locations(), request);
-            case Found.Unavailable away -> MasterResponses.error(503, away.reason(), parameters).header("Retry-After", "1");
+            case Found.Unavailable offline -> MasterResponses.error(503, offline.reason(), parameters).header("Retry-After", "1");
             case Found.NotFound() -> missing(volume, "volume id " + volume + " not found", parameters);
             case Found.Unknown(var reason) -> MasterResponses.error(503, reason, parameters)
                     .header("Retry-After", "1").header(HttpForwarder.NOT_LEADER, "1");
@@ -138,7 +138,7 @@ final class LookupHandler {
     }
 
     private static Response notFound(String requested, String reason, MasterParameters parameters) {
-        String json = JsonObject.of(answer -> answer.putIfAny("volumeOrFileId", requested).put("error", reason));
+        String json = JsonObject.of(body -> body.putIfAny("volumeOrFileId", requested).put("error", reason));
         return MasterResponses.json(404, json, parameters);
     }
 

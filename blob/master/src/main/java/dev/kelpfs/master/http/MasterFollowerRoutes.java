@@ -78,17 +78,17 @@ public final class MasterFollowerRoutes {
             return;
         }
         VolumeId volume = LookupHandler.requestedVolume(parameters).orElseThrow();
-        exchange.offload(request -> lookup(parts.volumes.ask(Set.of(volume))).lookup(parameters));
+        exchange.offload(request -> lookup(parts.volumes.lookUp(Set.of(volume))).lookup(parameters));
     }
 
     private void redirect(Exchange exchange, MasterParameters parameters) {
-        Request asked = exchange.request();
-        if (lookup.canRedirect(asked, parameters)) {
-            exchange.respond(lookup.redirect(asked, parameters));
+        Request original = exchange.request();
+        if (lookup.canRedirect(original, parameters)) {
+            exchange.respond(lookup.redirect(original, parameters));
             return;
         }
-        VolumeId volume = LookupHandler.requestedVolume(asked).orElseThrow();
-        exchange.offload(request -> lookup(parts.volumes.ask(Set.of(volume))).redirect(request, parameters));
+        VolumeId volume = LookupHandler.requestedVolume(original).orElseThrow();
+        exchange.offload(request -> lookup(parts.volumes.lookUp(Set.of(volume))).redirect(request, parameters));
     }
 
     private Response ready() {

@@ -83,7 +83,7 @@ record MasterParameters(Query query, Map<String, String> form) {
      *
      * @throws IllegalArgumentException with the {@link #fault}
      */
-    void requireEffect() {
+    void validate() {
         Optional<String> fault = fault();
         if (fault.isPresent()) throw new IllegalArgumentException(fault.get());
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** The status page section that shows the leader's automatic repairs. */
 final class RepairSection {
-    private static final int SHOWN = 50;
+    private static final int MAX_SHOWN = 50;
 
     private RepairSection() {}
 
@@ -21,7 +21,7 @@ final class RepairSection {
         list(page, "In progress", repair, RepairState.REPAIR_RUNNING);
         list(page, "Pending (grace period)", repair, RepairState.REPAIR_WAITING);
         list(page, "Postponed", repair, RepairState.REPAIR_POSTPONED);
-        if (repair.getStuckCount() > 0) page.subheading("Needs attention").list(repair.getStuckList(), SHOWN);
+        if (repair.getStuckCount() > 0) page.subheading("Needs attention").list(repair.getStuckList(), MAX_SHOWN);
         list(page, "Completed", repair, RepairState.REPAIR_DONE);
         list(page, "Failed or cancelled", repair, RepairState.REPAIR_FAILED, RepairState.REPAIR_CANCELLED);
     }
@@ -29,6 +29,6 @@ final class RepairSection {
     private static void list(HtmlPage page, String title, AutomaticRepair repair, RepairState... states) {
         List<String> lines = repair.getRepairsList().stream().filter(each -> Set.of(states).contains(each.getState()))
                 .map(VolumeRepair::getText).toList();
-        if (!lines.isEmpty()) page.subheading(title).list(lines, SHOWN);
+        if (!lines.isEmpty()) page.subheading(title).list(lines, MAX_SHOWN);
     }
 }

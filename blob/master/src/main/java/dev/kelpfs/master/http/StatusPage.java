@@ -56,7 +56,7 @@ final class StatusPage {
                 .titledRow("Volume size limit", sizeLimitMib + " MiB")
                 .titledRow("Volume slots", free + " free of " + max)
                 .badParagraph(leadership.failure())
-                .paragraph(leadership.remark())
+                .paragraph(leadership.warning())
                 .badParagraph(waiting.isEmpty() ? "" : "Waiting: " + waiting);
         masters(page, leadership.masters());
         servers(page, nodes);
@@ -74,11 +74,11 @@ final class StatusPage {
         if (masters.isEmpty()) return;
         page.heading("Masters").table("Master", "Entries behind", "Last response", "State");
         for (MemberProgress master : masters) {
-            String words = master.pulse().words();
+            String state = master.contact().label();
             page.row(Cell.server(master.address().http()),
                     master.entriesBehind().isPresent() ? master.entriesBehind().getAsLong() : "",
                     master.silentFor().map(time -> time.toMillis() + " ms ago").orElse(""),
-                    master.pulse().isLateOrSilent() ? Cell.bad(words) : words);
+                    master.contact().isLateOrSilent() ? Cell.bad(state) : state);
         }
     }
 

@@ -84,7 +84,7 @@ final class SubmitHandler {
             case AssignOutcome.RetryLater(var reason, int seconds) ->
                 MasterResponses.error(503, reason, parameters).header("Retry-After", Integer.toString(seconds));
             case AssignOutcome.NotLeading() -> AssignHandler.notLeading(parameters);
-            case AssignOutcome.Refused(var reason, var _) -> MasterResponses.error(500, reason, parameters);
+            case AssignOutcome.Rejected(var reason, var _) -> MasterResponses.error(500, reason, parameters);
             case AssignOutcome.UnknownDataCenter(var reason) -> MasterResponses.error(500, reason, parameters);
         };
     }

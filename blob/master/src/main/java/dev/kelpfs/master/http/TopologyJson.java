@@ -13,7 +13,7 @@ import java.util.Map;
 /** Renders the {@code /dir/status} response. Source: docs/protocol/master.md, Topology over HTTP. */
 final class TopologyJson {
     /** Maximum number of volume ids listed per server. */
-    private static final int NAMED_IDS = 100;
+    private static final int MAX_LISTED_IDS = 100;
 
     private TopologyJson() {}
 
@@ -70,7 +70,7 @@ final class TopologyJson {
     /** Renders ids as ranges such as {@code 1-3 5-8}, with {@code ...} in place of those after the first hundred. */
     static String ranges(List<Integer> ids) {
         StringBuilder text = new StringBuilder();
-        int shown = Math.min(ids.size(), NAMED_IDS);
+        int shown = Math.min(ids.size(), MAX_LISTED_IDS);
         for (int i = 0; i < shown; ) {
             int last = i;
             while (last + 1 < shown && ids.get(last + 1) == ids.get(last) + 1) last++;
@@ -79,7 +79,7 @@ final class TopologyJson {
             if (last > i) text.append('-').append(Integer.toUnsignedString(ids.get(last)));
             i = last + 1;
         }
-        return ids.size() > NAMED_IDS ? text + " ..." : text.toString();
+        return ids.size() > MAX_LISTED_IDS ? text + " ..." : text.toString();
     }
 
     private static String layout(LayoutSummary layout) {

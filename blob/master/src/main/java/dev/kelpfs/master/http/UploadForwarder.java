@@ -32,8 +32,8 @@ import tools.jackson.databind.ObjectMapper;
  * terminated once the whole file has been received, so a volume server never stores a partial file. Thread-safe.
  */
 public final class UploadForwarder implements AutoCloseable {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    private static final Duration LIMIT = Duration.ofMinutes(30);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(30);
     private static final int SUCCESS_END = 300;
 
     private final Executor threads;
@@ -77,15 +77,15 @@ public final class UploadForwarder implements AutoCloseable {
         byte[] head = head(file, boundary);
         byte[] tail = ("\r\n--" + boundary + "--\r\n").getBytes(StandardCharsets.US_ASCII);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(outgoing.scheme() + target))
-                .timeout(LIMIT)
+                .timeout(UPLOAD_TIMEOUT)
                 .header("Content-Type", "multipart/form-data; boundary=" + boundary)
                 .POST(BodyPublishers.ofInputStream(() -> new SequenceInputStream(Collections.enumeration(
                         List.of(new ByteArrayInputStream(head), content, new ByteArrayInputStream(tail))))));
         if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
         pairs.forEach(request::header);
-        HttpResponse<byte[]> answer;
+        HttpResponse<byte[]> response;
         try {
-            answer = client().send(request.build(), BodyHandlers.ofByteArray());
+            response = client().send(request.build(), BodyHandlers.ofByteArray());
         } catch (IOException failed) {
             IOException reason = content.failure;
             if (reason != null) throw reason;
@@ -93,19 +93,19 @@ public final class UploadForwarder implements AutoCloseable {
         }
         IOException failure = content.failure;
         if (failure != null) throw failure;
-        return stored(target, answer);
+        return stored(target, response);
     }
 
-    private static Stored stored(String target, HttpResponse<byte[]> answer) throws IOException {
+    private static Stored stored(String target, HttpResponse<byte[]> response) throws IOException {
         JsonNode json;
         try {
             // Created on demand: the cost would slow down master startup, but is negligible for an upload.
-            json = new ObjectMapper().readTree(answer.body());
+            json = new ObjectMapper().readTree(response.body());
         } catch (JacksonException unreadable) {
-            throw new IOException("upload to " + target + ": the " + answer.statusCode() + " response is not JSON", unreadable);
+            throw new IOException("upload to " + target + ": the " + response.statusCode() + " response is not JSON", unreadable);
         }
-        if (answer.statusCode() >= SUCCESS_END || json.hasNonNull("error")) {
-            throw new IOException("upload to " + target + ": " + answer.statusCode() + " " + json.path("error").asString(""));
+        if (response.statusCode() >= SUCCESS_END || json.hasNonNull("error")) {
+            throw new IOException("upload to " + target + ": " + response.statusCode() + " " + json.path("error").asString(""));
         }
         return new Stored(json.path("size").asLong(0), json.path("eTag").asString(""));
     }
@@ -135,12 +135,12 @@ public final class UploadForwarder implements AutoCloseable {
     private synchronized HttpClient client() {
         HttpClient known = client;
         if (known != null) return known;
-        HttpClient made = outgoing.client()
-                .connectTimeout(CONNECT_LIMIT)
+        HttpClient created = outgoing.client()
+                .connectTimeout(CONNECT_TIMEOUT)
                 .executor(threads)
                 .build();
-        client = made;
-        return made;
+        client = created;
+        return created;
     }
 
     /** Aborts any uploads in progress. */

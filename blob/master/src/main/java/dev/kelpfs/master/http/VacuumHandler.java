@@ -35,11 +35,11 @@ final class VacuumHandler {
     Response vacuum(MasterParameters parameters) throws InterruptedException {
         double threshold;
         try {
-            parameters.requireEffect();
+            parameters.validate();
             requireWholeCluster(parameters);
             threshold = threshold(parameters.text("garbageThreshold"));
-        } catch (IllegalArgumentException unreadable) {
-            return MasterResponses.error(406, String.valueOf(unreadable.getMessage()), parameters);
+        } catch (IllegalArgumentException invalid) {
+            return MasterResponses.error(406, String.valueOf(invalid.getMessage()), parameters);
         }
         Future<Optional<Vacuumer.Summary>> sweep = threads.submit(() -> vacuumer.sweep(threshold));
         try {
@@ -68,8 +68,8 @@ final class VacuumHandler {
         double threshold;
         try {
             threshold = Double.parseDouble(text);
-        } catch (NumberFormatException unreadable) {
-            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number", unreadable);
+        } catch (NumberFormatException invalid) {
+            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number", invalid);
         }
         if (!(threshold >= 0 && threshold <= 1)) {
             throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number: must be between 0 and 1");

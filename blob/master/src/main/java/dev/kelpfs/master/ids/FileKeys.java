@@ -27,7 +27,7 @@ public final class FileKeys {
     /** Exceeds the number of keys that a not yet connected server can have stored since the state was lost. */
     private static final long JUMP_KEYS = 1L << 32;
 
-    private static final Numbering.Block USED_UP = new SequentialKeys().block(1, 0);
+    private static final Numbering.Block EXHAUSTED = new SequentialKeys().block(1, 0);
 
     private final StateLog log;
     private final Numbering numbering;
@@ -36,7 +36,7 @@ public final class FileKeys {
     private final HighWaterMarkAdvance markAdvance;
     private final ReentrantLock lock = new ReentrantLock();
     /** Written only while holding {@code lock}. */
-    private volatile Numbering.Block current = USED_UP;
+    private volatile Numbering.Block current = EXHAUSTED;
     /** All keys up to this one are reserved or being skipped. Written only while holding {@code lock}. */
     private volatile long highWaterMark;
 
@@ -82,7 +82,7 @@ public final class FileKeys {
         while (true) {
             Numbering.Block block = current;
             long first = block.take(count);
-            if (first != Numbering.Block.USED_UP) {
+            if (first != Numbering.Block.EXHAUSTED) {
                 if (block.shouldFetchNext(first, count)) fetch();
                 return OptionalLong.of(first);
             } else if (!switchBlock(block)) {
@@ -96,20 +96,20 @@ public final class FileKeys {
      *
      * @param key unsigned; 0 for none
      */
-    public void seen(long key) {
+    public void observe(long key) {
         if (key <= 0 || key > largestUsableKey) return;
         long floor;
         lock.lock();
         try {
             // The server may also hold any smaller key. The high-water mark can be far above a block that was reserved
             // before a skip.
-            boolean mayRepeat = current.mayGiveOutUpTo(key) || (nextBlock != null && nextBlock.mayGiveOutUpTo(key));
-            if (key <= highWaterMark && !mayRepeat) return;
+            boolean mayCollide = current.mayAllocateUpTo(key) || (nextBlock != null && nextBlock.mayAllocateUpTo(key));
+            if (key <= highWaterMark && !mayCollide) return;
             floor = Math.max(highWaterMark, key);
             LOG.warn("A volume server reported file key {}, which this master has not allocated: the master state" + " is older than the volumes, or the volumes belong to another cluster. New keys start {} above" + " {}", key, JUMP_KEYS, floor);
             highWaterMark = floor;
             generation++;
-            current = USED_UP;
+            current = EXHAUSTED;
             nextBlock = null;
             fetching = false;
         } finally {
@@ -145,7 +145,7 @@ public final class FileKeys {
             if (current != used) return true;
             Numbering.Block next = nextBlock;
             nextBlock = null;
-            current = next == null ? USED_UP : next;
+            current = next == null ? EXHAUSTED : next;
             if (next != null) return true;
         } finally {
             lock.unlock();
@@ -168,7 +168,7 @@ public final class FileKeys {
         }
         log.propose(StateCommands.reserveKeys(numbering.blockKeys(), numbering.floor(floor))).whenComplete((applied, failed) -> {
             String problem = failed != null ? String.valueOf(failed.getMessage())
-                    : applied instanceof ApplyResult.Refused(var reason) ? reason : "";
+                    : applied instanceof ApplyResult.Rejected(var reason) ? reason : "";
             blockReserved(expectedGeneration, applied, problem);
         });
     }
@@ -185,7 +185,7 @@ public final class FileKeys {
             long last = first + count - 1;
             Numbering.Block block = numbering.block(first, last);
             highWaterMark = Math.max(highWaterMark, last);
-            if (current == USED_UP) current = block;
+            if (current == EXHAUSTED) current = block;
             else nextBlock = block;
         } finally {
             lock.unlock();

@@ -26,7 +26,7 @@ public sealed interface Numbering permits SequentialKeys, SnowflakeKeys {
     /** A block of reserved keys. Thread-safe. */
     interface Block {
         /** Sentinel returned when too few consecutive keys remain; never a valid key. */
-        long USED_UP = -1;
+        long EXHAUSTED = -1;
 
         /**
          * Allocates consecutive keys.
@@ -36,7 +36,7 @@ public sealed interface Numbering permits SequentialKeys, SnowflakeKeys {
         long take(long count);
 
         /** Returns whether the block may still allocate this key or a smaller one. */
-        boolean mayGiveOutUpTo(long key);
+        boolean mayAllocateUpTo(long key);
 
         /**
          * Returns whether taking these keys should trigger a prefetch of the next block. True at least once per block,

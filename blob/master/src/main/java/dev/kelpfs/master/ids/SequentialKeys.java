@@ -25,11 +25,11 @@ public record SequentialKeys() implements Numbering {
         @Override
         public long take(long count) {
             long first = next.getAndAdd(count);
-            return first + count - 1 <= last ? first : USED_UP;
+            return first + count - 1 <= last ? first : EXHAUSTED;
         }
 
         @Override
-        public boolean mayGiveOutUpTo(long key) {
+        public boolean mayAllocateUpTo(long key) {
             return next.get() <= Math.min(key, last);
         }
 

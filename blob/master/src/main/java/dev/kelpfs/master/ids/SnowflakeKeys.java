@@ -99,13 +99,13 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
             while (true) {
                 long before = free.get();
                 long first = nextWithNode(Math.max(before, now()), count);
-                if (first + count - 1 > last) return USED_UP;
+                if (first + count - 1 > last) return EXHAUSTED;
                 if (free.compareAndSet(before, first + count)) return first;
             }
         }
 
         @Override
-        public boolean mayGiveOutUpTo(long key) {
+        public boolean mayAllocateUpTo(long key) {
             return free.get() <= Math.min(key, last);
         }
 

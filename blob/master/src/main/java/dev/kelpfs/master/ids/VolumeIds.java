@@ -53,18 +53,18 @@ public final class VolumeIds {
             return ids;
         }
         throw new NotCommittedException(
-                applied instanceof ApplyResult.Refused(var reason) ? reason : "failed to reserve volume ids: " + applied);
+                applied instanceof ApplyResult.Rejected(var reason) ? reason : "failed to reserve volume ids: " + applied);
     }
 
     /** Records a volume id reported in a heartbeat. */
-    public void seen(int volumeId) {
+    public void observe(int volumeId) {
         long id = Integer.toUnsignedLong(volumeId);
         long before = highWaterMark.get();
         if (id <= before || id > MAX_USABLE_ID) return;
         // One heartbeat can report many such ids. Only the first caller advances the mark; the others see the new
         // value.
         if (!highWaterMark.compareAndSet(before, id + JUMP_IDS)) {
-            seen(volumeId);
+            observe(volumeId);
             return;
         }
         sawForeign = true;

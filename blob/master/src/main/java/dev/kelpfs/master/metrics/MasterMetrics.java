@@ -59,18 +59,18 @@ public final class MasterMetrics {
     }
 
     /** Registers gauges that sample leadership and volume layouts on every scrape. */
-    public void watch(BooleanSupplier leads, Supplier<List<LayoutUse>> layouts) {
+    public void watch(BooleanSupplier isLeader, Supplier<List<LayoutUse>> layouts) {
         GaugeWithCallback.builder().name(PREFIX + "is_leader").help("1 if this master is the leader")
-                .callback(gauge -> gauge.call(leads.getAsBoolean() ? 1 : 0)).register(registry);
+                .callback(gauge -> gauge.call(isLeader.getAsBoolean() ? 1 : 0)).register(registry);
         // One collector for all three, because scanning the volumes of a large cluster is slow.
-        MultiCollector ofLayouts = () -> {
+        MultiCollector layoutCollector = () -> {
             List<LayoutUse> now = layouts.get();
             return new MetricSnapshots(
                     perLayout("volume_layout_writable", "writable volumes", now, LayoutUse::writable),
                     perLayout("volume_layout_crowded", "writable volumes that are nearly full", now, LayoutUse::crowded),
                     perLayout("under_replicated_volumes", "under-replicated volumes", now, LayoutUse::underReplicated));
         };
-        registry.register(ofLayouts);
+        registry.register(layoutCollector);
     }
 
     /** Registers a gauge with one series per client that holds a lock. */

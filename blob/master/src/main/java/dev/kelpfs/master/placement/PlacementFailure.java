@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Explains a placement failure: what the topology lacks and how to fix it. */
 final class PlacementFailure {
     /** Maximum number of names listed in a message. */
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED_NAMES = 5;
 
     private PlacementFailure() {}
 
@@ -47,9 +47,9 @@ final class PlacementFailure {
             return new PlacementResult.Impossible(tooFew(constraints, replication.otherServers() + 1, "servers in one rack", servers,
                     "start another volume server"));
         }
-        boolean together = mainCandidates.stream().anyMatch(main -> sameRack(known, main).size() > replication.otherServers()
+        boolean satisfiable = mainCandidates.stream().anyMatch(main -> sameRack(known, main).size() > replication.otherServers()
                 && distinct(sameCenter(known, main), CandidateNode::rack).size() > replication.otherRacks());
-        if (!together) {
+        if (!satisfiable) {
             return new PlacementResult.Impossible(requirement(constraints) + " needs a data center with " + (replication.otherRacks() + 1) + " racks and " + (replication.otherServers() + 1) + " servers in one of those racks, but no data center has both; start another volume server there");
         }
         List<CandidateNode> availableSoon = known.stream().filter(candidate -> candidate.isAvailable() || candidate.mayBecomeAvailable())
@@ -58,8 +58,8 @@ final class PlacementFailure {
             return PlacementResult.Unavailable.ofServers(unavailabilityReasons(availableSoon));
         }
         long free = known.stream().filter(CandidateNode::isAvailable).count();
-        return new PlacementResult.NoSlots(requirement(constraints) + " needs " + (replication.copies() == 1 ? "a server with a free slot"
-                        : replication.copies() + " suitably placed servers with a free slot") + ", but " + free + " of " + known.size() + " known servers" + (free == 1 ? " has one" : " have one") + inMaintenance(known) + "; start a volume server, free up space if a disk is full, or raise the volume limit (weed volume" + " -max, weed server -volume.max)");
+        return new PlacementResult.NoSlots(requirement(constraints) + " needs " + (replication.replicaCount() == 1 ? "a server with a free slot"
+                        : replication.replicaCount() + " suitably placed servers with a free slot") + ", but " + free + " of " + known.size() + " known servers" + (free == 1 ? " has one" : " have one") + inMaintenance(known) + "; start a volume server, free up space if a disk is full, or raise the volume limit (weed volume" + " -max, weed server -volume.max)");
     }
 
     private static List<String> unavailabilityReasons(List<CandidateNode> candidates) {
@@ -116,7 +116,7 @@ final class PlacementFailure {
 
     private static String names(Collection<CandidateNode> candidates, Function<CandidateNode, String> of) {
         Set<String> all = distinct(candidates, of);
-        String shown = all.stream().limit(NAMED).collect(Collectors.joining(", "));
-        return all.size() > NAMED ? shown + " and " + (all.size() - NAMED) + " more" : shown;
+        String shown = all.stream().limit(MAX_LISTED_NAMES).collect(Collectors.joining(", "));
+        return all.size() > MAX_LISTED_NAMES ? shown + " and " + (all.size() - MAX_LISTED_NAMES) + " more" : shown;
     }
 }

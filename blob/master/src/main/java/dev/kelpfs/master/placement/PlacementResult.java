@@ -21,7 +21,7 @@ public sealed interface PlacementResult {
 
     /** There are enough free slots, but some are on servers that are currently unresponsive. */
     record Unavailable(String reason) implements PlacementResult {
-        private static final int MAX_NAMED = 3;
+        private static final int MAX_LISTED_REASONS = 3;
 
         /**
          * Combines per-server reasons into one result.
@@ -29,9 +29,9 @@ public sealed interface PlacementResult {
          * @param reasons one reason per server
          */
         public static Unavailable ofServers(Collection<String> reasons) {
-            String named = reasons.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
-            int more = reasons.size() - MAX_NAMED;
-            return new Unavailable(more > 0 ? named + "; and " + more + " more servers" : named);
+            String listed = reasons.stream().limit(MAX_LISTED_REASONS).collect(Collectors.joining("; "));
+            int more = reasons.size() - MAX_LISTED_REASONS;
+            return new Unavailable(more > 0 ? listed + "; and " + more + " more servers" : listed);
         }
     }
 }

@@ -27,9 +27,9 @@ public final class PlacementRule {
     public static PlacementResult choose(List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
         if (!constraints.avoided().isEmpty()) {
             List<CandidateNode> others = known.stream().filter(candidate -> !candidate.nodeId().equals(constraints.avoided())).toList();
-            PlacementConstraints anyOfThem = new PlacementConstraints(constraints.replication(), constraints.diskType(),
+            PlacementConstraints withoutExclusion = new PlacementConstraints(constraints.replication(), constraints.diskType(),
                     constraints.dataCenter(), constraints.rack(), constraints.dataNode());
-            return choose(others, anyOfThem, random);
+            return choose(others, withoutExclusion, random);
         }
         Tree tree = new Tree(known.stream().filter(CandidateNode::isAvailable).toList());
         List<Rack> mains = tree.mainRacks(constraints);
@@ -75,9 +75,9 @@ public final class PlacementRule {
     private static void addFromRack(Rack rack, int count, List<CandidateNode> chosen, RandomGenerator random) {
         for (int i = 0; i < count; i++) {
             Set<String> usedHosts = chosen.stream().map(CandidateNode::host).collect(Collectors.toCollection(HashSet::new));
-            List<CandidateNode> left = rack.candidates.stream().filter(candidate -> !chosen.contains(candidate)).toList();
-            List<CandidateNode> elsewhere = left.stream().filter(candidate -> !usedHosts.contains(candidate.host())).toList();
-            chosen.add(WeightedSampler.one(elsewhere.isEmpty() ? left : elsewhere, CandidateNode::freeSlots, random));
+            List<CandidateNode> remaining = rack.candidates.stream().filter(candidate -> !chosen.contains(candidate)).toList();
+            List<CandidateNode> onOtherHosts = remaining.stream().filter(candidate -> !usedHosts.contains(candidate.host())).toList();
+            chosen.add(WeightedSampler.one(onOtherHosts.isEmpty() ? remaining : onOtherHosts, CandidateNode::freeSlots, random));
         }
     }
 

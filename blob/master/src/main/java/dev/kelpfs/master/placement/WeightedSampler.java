@@ -22,11 +22,11 @@ final class WeightedSampler {
 
     /** Samples distinct items and returns them in the order drawn. */
     static <T> List<T> sample(List<T> items, int count, ToLongFunction<T> weight, RandomGenerator random) {
-        List<T> left = new ArrayList<>(items);
+        List<T> remaining = new ArrayList<>(items);
         List<T> drawn = new ArrayList<>();
         while (drawn.size() < count) {
-            T item = one(left, weight, random);
-            left.remove(item);
+            T item = one(remaining, weight, random);
+            remaining.remove(item);
             drawn.add(item);
         }
         return drawn;

@@ -24,10 +24,10 @@ public final class EarlyPings {
      * Maximum number of servers to ping. One live server is enough for writes, and the masters are busy with the
      * election.
      */
-    private static final int MAX = 10;
-    private static final Duration ONE_PING = Duration.ofSeconds(1);
+    private static final int MAX_SERVERS = 10;
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
     /** Results older than this are stale. */
-    private static final Duration LIFETIME = Duration.ofSeconds(2);
+    private static final Duration RESULT_TTL = Duration.ofSeconds(2);
 
     private final StateLog log;
     private final VolumeServerCalls servers;
@@ -42,7 +42,7 @@ public final class EarlyPings {
      *
      * @param response completes exceptionally if the ping fails
      */
-    private record Result(long startNanos, CompletableFuture<Void> answer) {}
+    private record Result(long startNanos, CompletableFuture<Void> response) {}
 
     /**
      * Creates the pinger.
@@ -58,21 +58,21 @@ public final class EarlyPings {
 
     /** Starts listening for leadership changes. */
     public void start() {
-        log.onLeadership(this::changed);
+        log.onLeadership(this::onLeadershipChange);
     }
 
-    private void changed(Leadership now) {
-        boolean isWithoutLeader = now instanceof Leadership.Following(var _, var leader) && leader.isEmpty();
-        if (isWithoutLeader && hadLeader) pingAll();
-        hadLeader = !isWithoutLeader;
+    private void onLeadershipChange(Leadership now) {
+        boolean isLeaderless = now instanceof Leadership.Following(var _, var leader) && leader.isEmpty();
+        if (isLeaderless && hadLeader) pingAll();
+        hadLeader = !isLeaderless;
     }
 
     private void pingAll() {
         results.clear();
-        registeredUp(log).stream().limit(MAX).forEach(node -> {
+        registeredUp(log).stream().limit(MAX_SERVERS).forEach(node -> {
             try {
                 results.put(node.getId(), new Result(
-                        ticker.nanos(), CompletableFuture.runAsync(() -> servers.ping(address(node), ONE_PING), threads)));
+                        ticker.nanos(), CompletableFuture.runAsync(() -> servers.ping(address(node), PING_TIMEOUT), threads)));
             } catch (RejectedExecutionException stopping) {
                 // Shutting down: no thread will wait for the remaining pings.
             }
@@ -102,16 +102,16 @@ public final class EarlyPings {
      */
     void await(RegisteredNode node) throws InterruptedException {
         Result early = results.remove(node.getId());
-        if (early == null || ticker.since(early.startNanos).compareTo(LIFETIME) > 0) {
-            servers.ping(address(node), ONE_PING);
+        if (early == null || ticker.since(early.startNanos).compareTo(RESULT_TTL) > 0) {
+            servers.ping(address(node), PING_TIMEOUT);
             return;
         }
         try {
-            early.answer.get();
+            early.response.get();
         } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof StatusRuntimeException refused) throw refused;
+            if (failed.getCause() instanceof StatusRuntimeException rpcFailure) throw rpcFailure;
             // A local failure reveals nothing about the server, so ping again.
-            servers.ping(address(node), ONE_PING);
+            servers.ping(address(node), PING_TIMEOUT);
         }
     }
 }

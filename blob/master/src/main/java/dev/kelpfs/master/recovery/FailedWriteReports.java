@@ -23,7 +23,7 @@ public final class FailedWriteReports implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FailedWriteReports.class);
     private static final int MAX_CONCURRENT = 64;
     private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
-    private static final Duration ONE_PING = Duration.ofSeconds(1);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
 
     private final LiveTopology topology;
     private final VolumeServerCalls servers;
@@ -70,8 +70,8 @@ public final class FailedWriteReports implements AutoCloseable {
                     && topology.removeSuspect(suspect, "a client reported a failed write and the server refuses connections")) {
                 LOG.warn("Removed volume server {}: a client reported a failed write and the server refuses" + " connections", address);
             }
-        } catch (IllegalArgumentException noAddress) {
-            LOG.warn("Cannot ping volume server {}: {}", suspect.location().nodeId(), noAddress.getMessage());
+        } catch (IllegalArgumentException invalidAddress) {
+            LOG.warn("Cannot ping volume server {}: {}", suspect.location().nodeId(), invalidAddress.getMessage());
         } finally {
             finished(suspect.location().nodeId());
         }
@@ -79,7 +79,7 @@ public final class FailedWriteReports implements AutoCloseable {
 
     private boolean refusesConnections(ServerAddress address) {
         try {
-            servers.ping(address, ONE_PING);
+            servers.ping(address, PING_TIMEOUT);
             return false;
         } catch (StatusRuntimeException failed) {
             return ConnectFailures.isRefused(failed.getStatus());

@@ -48,13 +48,13 @@ final class FirstResponses {
      * @param timeout maximum wait for the first reachable server
      * @param gracePeriod maximum additional wait for the remaining servers
      */
-    void await(Duration longest, Duration others) throws InterruptedException {
+    void await(Duration timeout, Duration gracePeriod) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            long left = longest.toNanos();
-            while (!hasReachable && responses.size() < expected && left > 0) left = changed.awaitNanos(left);
-            left = Math.min(left, others.toNanos());
-            while (responses.size() < expected && left > 0) left = changed.awaitNanos(left);
+            long remainingNanos = timeout.toNanos();
+            while (!hasReachable && responses.size() < expected && remainingNanos > 0) remainingNanos = changed.awaitNanos(remainingNanos);
+            remainingNanos = Math.min(remainingNanos, gracePeriod.toNanos());
+            while (responses.size() < expected && remainingNanos > 0) remainingNanos = changed.awaitNanos(remainingNanos);
         } finally {
             lock.unlock();
         }

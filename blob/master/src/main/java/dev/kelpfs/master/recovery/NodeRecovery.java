@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeRecovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRecovery.class);
-    private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final Duration MAX_ROUND_TIME = PAUSE.plusSeconds(1);
+    private static final Duration PING_INTERVAL = Duration.ofMillis(500);
+    private static final Duration MAX_ROUND_TIME = PING_INTERVAL.plusSeconds(1);
     /** Kelp servers reconnect immediately, but in a large cluster the reconnects keep them and this master busy. */
-    private static final Duration SILENT_KELP = Duration.ofSeconds(2);
-    private static final Duration SILENT_FOR_EACH_SERVER = Duration.ofMillis(30);
+    private static final Duration KELP_BASE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT_PER_SERVER = Duration.ofMillis(30);
     /** SeaweedFS servers take up to 11 s to reconnect, as may any server that responds but is busy. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
     private static final Duration FIRST_RESPONSE_WAIT = Duration.ofMillis(100);
@@ -36,8 +36,8 @@ public final class NodeRecovery implements AutoCloseable {
     private static final Duration REPLICATED_RESPONSES_WAIT = FIRST_RESPONSE_WAIT;
 
     /** Number of servers pinged concurrently. In a large cluster, most have reconnected before their turn comes. */
-    private static final int PINGED_TOGETHER = 50;
-    private static final Duration PAUSE_BETWEEN_GROUPS = Duration.ofMillis(100);
+    private static final int PING_BATCH_SIZE = 50;
+    private static final Duration PING_BATCH_INTERVAL = Duration.ofMillis(100);
 
     private final StateLog log;
     private final LiveTopology topology;
@@ -67,12 +67,12 @@ public final class NodeRecovery implements AutoCloseable {
     /** Starts pinging all servers that the registry lists as up. Does not block. */
     public void begin() {
         List<RegisteredNode> all = EarlyPings.registeredUp(log);
-        FirstResponses responses = new FirstResponses(Math.min(all.size(), PINGED_TOGETHER), ticker);
-        Duration silence = longestSilence(all.size());
+        FirstResponses responses = new FirstResponses(Math.min(all.size(), PING_BATCH_SIZE), ticker);
+        Duration silence = silenceTimeout(all.size());
         for (int i = 0; i < all.size(); i++) {
             RegisteredNode presumed = all.get(i);
-            Duration turn = Duration.ofNanos(PAUSE_BETWEEN_GROUPS.toNanos() * (i / PINGED_TOGETHER));
-            threads.execute(() -> watch(presumed, turn, silence, responses));
+            Duration initialDelay = Duration.ofNanos(PING_BATCH_INTERVAL.toNanos() * (i / PING_BATCH_SIZE));
+            threads.execute(() -> watch(presumed, initialDelay, silence, responses));
         }
         firstResponses = responses;
     }
@@ -93,28 +93,28 @@ public final class NodeRecovery implements AutoCloseable {
      * Returns how long a Kelp server may be unresponsive before it is considered down. If this is too long, a few more
      * writes are attempted on a dead server; if too short, lookups fail for files on healthy servers.
      */
-    static Duration longestSilence(int servers) {
-        long nanos = SILENT_KELP.toNanos() + SILENT_FOR_EACH_SERVER.toNanos() * servers;
+    static Duration silenceTimeout(int servers) {
+        long nanos = KELP_BASE_TIMEOUT.toNanos() + TIMEOUT_PER_SERVER.toNanos() * servers;
         return Duration.ofNanos(Math.min(nanos, MAX_WAIT.toNanos()));
     }
 
-    private void watch(RegisteredNode node, Duration turn, Duration silence, FirstResponses responses) {
+    private void watch(RegisteredNode node, Duration initialDelay, Duration silence, FirstResponses responses) {
         pingThreads.add(Thread.currentThread());
         try {
-            if (!turn.isZero()) ticker.sleep(turn);
+            if (!initialDelay.isZero()) ticker.sleep(initialDelay);
             Duration waited = Duration.ZERO;
             long last = ticker.nanos();
             while (!closed && topology.liveness(node.getId()).filter(liveness -> liveness != NodeLiveness.CONFIRMED).isPresent()) {
-                String refutation = ping(node, waited, silence);
-                if (refutation.isEmpty()) {
+                String downReason = ping(node, waited, silence);
+                if (downReason.isEmpty()) {
                     responses.add(node.getId(), true);
                 } else {
                     LOG.info("Volume server {} was up under the previous leader but is now down: {}",
-                            node.getAddress(), refutation);
-                    topology.removeUnconfirmed(node.getId(), refutation);
+                            node.getAddress(), downReason);
+                    topology.removeUnconfirmed(node.getId(), downReason);
                     return;
                 }
-                ticker.sleep(PAUSE);
+                ticker.sleep(PING_INTERVAL);
                 // Do not count a pause of this master against the server.
                 Duration round = ticker.since(last);
                 waited = waited.plus(round.compareTo(MAX_ROUND_TIME) < 0 ? round : MAX_ROUND_TIME);
@@ -146,8 +146,8 @@ public final class NodeRecovery implements AutoCloseable {
             if (ConnectFailures.isUnconnected(failed.getStatus())) return "connection refused";
             Duration limit = node.getKelp() ? silence : MAX_WAIT;
             return since.compareTo(limit) < 0 ? "" : "no response: " + failed.getStatus().getCode();
-        } catch (IllegalArgumentException noAddress) {
-            return "invalid address: " + noAddress.getMessage();
+        } catch (IllegalArgumentException invalidAddress) {
+            return "invalid address: " + invalidAddress.getMessage();
         }
     }
 

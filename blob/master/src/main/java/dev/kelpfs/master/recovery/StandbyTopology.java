@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * cluster. Thread-safe.
  */
 public final class StandbyTopology implements AutoCloseable {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
     private final StateLog log;
     private final TopologySettings settings;
@@ -39,7 +39,7 @@ public final class StandbyTopology implements AutoCloseable {
         this.ticker = ticker;
         this.prepared = new LiveTopology(settings, ticker);
         this.task = new PeriodicTask("standby topology refresh",
-                Thread.ofVirtual().name("kelp-master-standby").factory(), ticker, PAUSE, this::updateIfFollowing);
+                Thread.ofVirtual().name("kelp-master-standby").factory(), ticker, REFRESH_INTERVAL, this::updateIfFollowing);
     }
 
     /** Starts tracking the registry. */

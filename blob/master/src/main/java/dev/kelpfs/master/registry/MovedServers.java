@@ -55,7 +55,7 @@ public final class MovedServers {
                 .filter(topology::isMissed).toList();
         LOG.info("Volume server {} rejoined as {}; removing its old entry", node.getId(), successor);
         // The log preserves this order. The next check retries any failure.
-        StateCommands.changesOfRegistry(ChangeRegistry.newBuilder().addAllMissing(missing).build()).forEach(log::propose);
+        StateCommands.splitRegistryChange(ChangeRegistry.newBuilder().addAllMissing(missing).build()).forEach(log::propose);
         last = log.propose(StateCommands.forget(node.getId()));
     }
 

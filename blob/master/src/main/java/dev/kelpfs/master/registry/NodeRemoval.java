@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /** Removes permanently decommissioned volume servers from the registry. Thread-safe; methods block. */
 public final class NodeRemoval {
-    private static final Duration PING = Duration.ofSeconds(2);
-    private static final int MAX_NAMED = 20;
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
+    private static final int MAX_LISTED_VOLUMES = 20;
 
     private final StateLog log;
     private final LiveTopology topology;
@@ -84,7 +84,7 @@ public final class NodeRemoval {
         List<MissingVolume> missing = log.read(state -> List.copyOf(state.registry().missing(node.getId())));
         ChangeRegistry.Builder change = ChangeRegistry.newBuilder();
         missing.forEach(volume -> change.addMissing(volume.toBuilder().clearSinceEpochSeconds()));
-        for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) commit(part);
+        for (MasterCommand part : StateCommands.splitRegistryChange(change.build())) commit(part);
         return missing.size();
     }
 
@@ -106,11 +106,11 @@ public final class NodeRemoval {
         if (responds(node)) {
             throw new IOException("volume server " + node.getAddress() + " is still responding; stop it or check why it cannot reach a master, or use -force to remove" + " it anyway");
         }
-        List<String> only = log.read(state -> onlyCopies(state.registry(), node.getId()));
+        List<String> only = log.read(state -> soleReplicas(state.registry(), node.getId()));
         if (only.isEmpty()) return;
-        String named = only.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
-        String more = only.size() > MAX_NAMED ? " and " + (only.size() - MAX_NAMED) + " more" : "";
-        throw new IOException("no live server has volumes " + named + more + " from volume server " + node.getAddress() + "; restart it or move its directories to another server, or use -force to abandon these volumes");
+        String listed = only.stream().limit(MAX_LISTED_VOLUMES).collect(Collectors.joining(", "));
+        String more = only.size() > MAX_LISTED_VOLUMES ? " and " + (only.size() - MAX_LISTED_VOLUMES) + " more" : "";
+        throw new IOException("no live server has volumes " + listed + more + " from volume server " + node.getAddress() + "; restart it or move its directories to another server, or use -force to abandon these volumes");
     }
 
     /**
@@ -125,14 +125,14 @@ public final class NodeRemoval {
      * Returns the ids of the volumes that no other live server has. For erasure-coded volumes, also lists the shards
      * that no other server has.
      */
-    private static List<String> onlyCopies(Registry registry, String nodeId) {
+    private static List<String> soleReplicas(Registry registry, String nodeId) {
         Stream<String> whole = registry.replicas(nodeId).stream()
                 .map(RegisteredReplica::getVolumeId)
                 .filter(volume -> !hasOtherReplica(registry, volume, nodeId))
                 .map(Integer::toUnsignedString);
         Stream<String> shards = registry.shards(nodeId).stream()
                 .filter(held -> !hasOtherReplica(registry, held.getVolumeId(), nodeId))
-                .map(held -> onlyShards(registry, held))
+                .map(held -> soleShards(registry, held))
                 .filter(text -> !text.isEmpty());
         Stream<String> unserved = registry.node(nodeId).stream()
                 .flatMap(node -> node.getUnservedVolumesList().stream())
@@ -149,7 +149,7 @@ public final class NodeRemoval {
     }
 
     /** Servers do not report how many shards a volume can lose, so every shard is treated as essential. */
-    private static String onlyShards(Registry registry, RegisteredShards held) {
+    private static String soleShards(Registry registry, RegisteredShards held) {
         int elsewhere = registry.shardHolders(held.getVolumeId()).stream()
                 .filter(holder -> !holder.equals(held.getNodeId()) && registry.isUp(holder))
                 .flatMap(holder -> registry.shards(holder, held.getVolumeId()).stream())
@@ -163,9 +163,9 @@ public final class NodeRemoval {
 
     private boolean responds(RegisteredNode node) {
         try {
-            servers.ping(ServerAddress.parse(node.getAddress(), node.getGrpcPort()), PING);
+            servers.ping(ServerAddress.parse(node.getAddress(), node.getGrpcPort()), PING_TIMEOUT);
             return true;
-        } catch (StatusRuntimeException | IllegalArgumentException silent) {
+        } catch (StatusRuntimeException | IllegalArgumentException unreachable) {
             return false;
         }
     }

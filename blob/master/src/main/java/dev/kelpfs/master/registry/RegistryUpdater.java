@@ -45,9 +45,9 @@ public final class RegistryUpdater implements AutoCloseable {
     /** Maximum number of servers diffed in one round. */
     private static final int NODES_PER_ROUND = 8;
     /** Doubles after each consecutive failure. Starts short because new volumes are not writable until the commit. */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-    private static final int MAX_NAMED = 20;
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+    private static final int MAX_LISTED_VOLUMES = 20;
 
     /** Waits until no id reported by any server can be allocated again, even by another leader. */
     @FunctionalInterface
@@ -115,9 +115,9 @@ public final class RegistryUpdater implements AutoCloseable {
 
     /** Returns false if the server has a known but uncommitted change, such as missing volumes. */
     boolean isCurrent(String nodeId) {
-        ChangeRegistry.Builder rest = ChangeRegistry.newBuilder();
-        compare(nodeId, rest);
-        return isEmpty(rest);
+        ChangeRegistry.Builder remaining = ChangeRegistry.newBuilder();
+        compare(nodeId, remaining);
+        return isEmpty(remaining);
     }
 
     /**
@@ -139,15 +139,15 @@ public final class RegistryUpdater implements AutoCloseable {
      * volume remains a holder unless it reported deleting it.
      */
     public VolumeLocator.Holders holders(VolumeId volume) {
-        List<String> refusing = topology.refusing(volume);
+        List<String> refusing = topology.unservedBy(volume);
         List<String> missing = log.read(state -> List.copyOf(state.registry().missingOn(volume.bits())));
-        List<String> ofReplicas = log.read(state -> Stream.concat(
-                state.registry().holders(volume.bits()).stream(), state.registry().refusing(volume.bits()).stream()).toList());
-        List<String> ofShards = log.read(state -> List.copyOf(state.registry().shardHolders(volume.bits())));
-        List<String> holders = Stream.concat(ofReplicas.stream(), ofShards.stream()).distinct().toList();
+        List<String> replicaHolders = log.read(state -> Stream.concat(
+                state.registry().holders(volume.bits()).stream(), state.registry().unservedOn(volume.bits()).stream()).toList());
+        List<String> shardHolders = log.read(state -> List.copyOf(state.registry().shardHolders(volume.bits())));
+        List<String> holders = Stream.concat(replicaHolders.stream(), shardHolders.stream()).distinct().toList();
         List<String> absent = Stream.concat(
                 holders.stream().filter(id -> topology.location(id).isEmpty()),
-                ofShards.stream().filter(id -> !topology.hasCompleteShards(id) && !refusing.contains(id))).distinct().toList();
+                shardHolders.stream().filter(id -> !topology.hasCompleteShards(id) && !refusing.contains(id))).distinct().toList();
         List<String> incomplete = Stream.concat(missing.stream(), holders.stream()
                 .filter(id -> !absent.contains(id) && !refusing.contains(id) && !topology.hasDeleted(id, volume))).distinct().toList();
         return new VolumeLocator.Holders(absent, refusing, incomplete);
@@ -164,13 +164,13 @@ public final class RegistryUpdater implements AutoCloseable {
     }
 
     private SortedSet<String> absentCollections(
-            BiFunction<Registry, String, Stream<String>> ofNode, Predicate<MissingVolume> isSuchVolume) {
+            BiFunction<Registry, String, Stream<String>> nodeCollections, Predicate<MissingVolume> volumeFilter) {
         List<String> nodes = log.read(state -> state.registry().nodes().stream().map(RegisteredNode::getId).toList());
         // Runs outside the state lock, because the topology has its own lock.
         List<String> absent = nodes.stream().filter(id -> topology.location(id).isEmpty()).toList();
         return log.read(state -> Stream.concat(
-                        absent.stream().flatMap(id -> ofNode.apply(state.registry(), id)),
-                        state.registry().missing().stream().filter(isSuchVolume).map(MissingVolume::getCollection))
+                        absent.stream().flatMap(id -> nodeCollections.apply(state.registry(), id)),
+                        state.registry().missing().stream().filter(volumeFilter).map(MissingVolume::getCollection))
                 .collect(Collectors.toCollection(TreeSet::new)));
     }
 
@@ -193,16 +193,16 @@ public final class RegistryUpdater implements AutoCloseable {
     }
 
     private void work() {
-        Duration pause = FIRST_PAUSE;
+        Duration backoff = INITIAL_BACKOFF;
         try {
             while (true) {
                 List<String> round = next();
                 if (commit(round)) {
-                    pause = FIRST_PAUSE;
+                    backoff = INITIAL_BACKOFF;
                     continue;
                 }
-                ticker.sleep(pause);
-                pause = pause.plus(pause).compareTo(MAX_PAUSE) < 0 ? pause.plus(pause) : MAX_PAUSE;
+                ticker.sleep(backoff);
+                backoff = backoff.plus(backoff).compareTo(MAX_BACKOFF) < 0 ? backoff.plus(backoff) : MAX_BACKOFF;
                 round.forEach(this::compare);
             }
         } catch (InterruptedException closed) {
@@ -235,29 +235,29 @@ public final class RegistryUpdater implements AutoCloseable {
         // its largest key.
         if (change.getReplicasCount() + change.getShardsCount() > 0 && !seenIds.areCommitted()) return false;
         try {
-            for (MasterCommand part : StateCommands.changesOfRegistry(change.build())) log.propose(part).get();
+            for (MasterCommand part : StateCommands.splitRegistryChange(change.build())) log.propose(part).get();
         } catch (ExecutionException failed) {
             LOG.warn("Failed to commit {} changed and {} removed replicas to the registry, retrying;" + " new volumes are not writable until this succeeds: {}",
                     change.getReplicasCount(), change.getRemovedReplicasCount(), String.valueOf(failed.getCause()));
             return false;
         }
-        warnOfMissing(change.getMissingList());
+        warnAboutMissing(change.getMissingList());
         for (String id : nodeIds) {
-            ChangeRegistry.Builder rest = ChangeRegistry.newBuilder();
-            compare(id, rest);
+            ChangeRegistry.Builder remaining = ChangeRegistry.newBuilder();
+            compare(id, remaining);
             // Any remaining difference was introduced during the commit.
-            if (!isEmpty(rest)) compare(id);
+            if (!isEmpty(remaining)) compare(id);
         }
         return true;
     }
 
-    private static void warnOfMissing(List<MissingVolume> changed) {
+    private static void warnAboutMissing(List<MissingVolume> changed) {
         Map<String, List<String>> missing = changed.stream().filter(volume -> volume.getSinceEpochSeconds() > 0)
                 .collect(Collectors.groupingBy(MissingVolume::getNodeId,
                         Collectors.mapping(volume -> Integer.toUnsignedString(volume.getVolumeId()), Collectors.toList())));
         missing.forEach((server, volumes) -> LOG.warn("Volume server {} is connected but missing {} volumes that were never deleted: {}{}. If a disk is" + " not mounted, mount it and restart the server",
-                server, volumes.size(), String.join(", ", volumes.subList(0, Math.min(volumes.size(), MAX_NAMED))),
-                volumes.size() > MAX_NAMED ? ", ..." : ""));
+                server, volumes.size(), String.join(", ", volumes.subList(0, Math.min(volumes.size(), MAX_LISTED_VOLUMES))),
+                volumes.size() > MAX_LISTED_VOLUMES ? ", ..." : ""));
     }
 
     private static boolean isEmpty(ChangeRegistry.Builder change) {

@@ -10,7 +10,7 @@ import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.Cancellation;
-import dev.kelpfs.repair.step.CopyReconciler;
+import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.PlanRunner;
 import dev.kelpfs.repair.step.StepRunner;
 import dev.kelpfs.repair.step.VolumeDigests;
@@ -36,18 +36,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class AutoRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
     /** Number of steps per worker between two scans. */
-    private static final int BATCH = 4;
+    private static final int BATCH_SIZE = 4;
 
     private final RepairSettings settings;
     private final Cluster cluster;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeader;
     private final AdminLocks locks;
     private final PlanRunner runner;
     private final Ticker ticker;
     private final RepairSchedule schedule;
-    private final CopyComparison comparison;
+    private final ReplicaComparison comparison;
     private final RepairControl control;
     private final RepairList list;
     private final PeriodicTask task;
@@ -72,46 +72,46 @@ public final class AutoRepair implements AutoCloseable {
      * @param random must be thread-safe
      */
     public AutoRepair(
-            RepairSettings settings, Cluster cluster, RepairControl control, BooleanSupplier leads, AdminLocks locks, RpcChannels channels,
+            RepairSettings settings, Cluster cluster, RepairControl control, BooleanSupplier isLeader, AdminLocks locks, RpcChannels channels,
             RandomGenerator random, Ticker ticker) {
         this.control = control;
-        this.list = control.copies;
+        this.list = control.replicas;
         this.settings = settings;
         this.cluster = cluster;
-        this.leads = leads;
+        this.isLeader = isLeader;
         this.locks = locks;
         this.runner = new PlanRunner(
-                new StepRunner(channels, random, () -> control.told().bytesPerSecond(settings.bytesPerSecond())),
+                new StepRunner(channels, random, () -> control.overrides().bytesPerSecond(settings.bytesPerSecond())),
                 new PlanRunner.Limits(settings.parallel(), 1));
         this.ticker = ticker;
         this.schedule = new RepairSchedule(settings);
-        this.comparison = new CopyComparison(
-                new VolumeDigests(channels, random), new CopyReconciler(channels, random), ticker, settings);
+        this.comparison = new ReplicaComparison(
+                new VolumeDigests(channels, random), new ReplicaReconciler(channels, random), ticker, settings);
         this.task = new PeriodicTask("replica repair scan", Thread.ofVirtual().name("kelp-master-repair").factory(),
-                ticker, BETWEEN_LOOKS, this::look);
+                ticker, SCAN_INTERVAL, this::scan);
     }
 
     public void start() {
         if (settings.isEnabled()) task.start();
     }
 
-    private void look() throws InterruptedException {
-        if (leads.getAsBoolean()) checkVolumes();
-        else schedule.forget();
+    private void scan() throws InterruptedException {
+        if (isLeader.getAsBoolean()) checkVolumes();
+        else schedule.reset();
     }
 
     private void checkVolumes() throws InterruptedException {
         if (cluster.isComplete.getAsBoolean()) {
-            schedule.forget();
-            if (comparison.isDue()) compareCopies();
+            schedule.reset();
+            if (comparison.isDue()) compareReplicas();
             else list.plan("", List.of(), comparison.stuck());
             return;
         }
         ClusterView now = cluster.repairable.get();
         List<VolumeStep> plan = RepairPlanner.plan(now, _ -> true).stream()
-                .map(step -> withoutDoubt(withAnotherTarget(now, step))).toList();
+                .map(step -> blockUncertainTrim(withAnotherTarget(now, step))).toList();
         RepairSchedule.Decision decision = schedule.decide(plan, cluster.isAwaited, ticker.nanos());
-        RepairOrder<VolumeStep> order = control.instructed(
+        RepairOrder<VolumeStep> order = control.applyOverrides(
                 list, new RepairOrder<>(decision.due(), decision.later()), step -> step.volume().id());
         List<PlannedRepair> planned = order.planned(PlannedRepair::of);
         List<String> stuck = decision.stuck().stream().map(VolumeStep::describe).toList();
@@ -120,17 +120,17 @@ public final class AutoRepair implements AutoCloseable {
             list.plan(paused, planned, stuck);
             return;
         }
-        switch (RepairLock.take(locks, ticker)) {
-            case RepairLock.Attempt.Refused(var holder) -> list.plan("admin lock is held by " + holder, planned, stuck);
-            case RepairLock.Attempt.Taken(var lock) -> {
+        switch (RepairLock.tryAcquire(locks, ticker)) {
+            case RepairLock.Attempt.Denied(var holder) -> list.plan("admin lock is held by " + holder, planned, stuck);
+            case RepairLock.Attempt.Acquired(var lock) -> {
                 try (lock) {
                     list.plan("", planned, stuck);
                     // Work in batches so that administrators can acquire the lock in between.
-                    List<VolumeStep> batch = order.due().stream().limit((long) settings.parallel() * BATCH).toList();
+                    List<VolumeStep> batch = order.due().stream().limit((long) settings.parallel() * BATCH_SIZE).toList();
                     Reporter reporter = new Reporter();
-                    runner.run(batch, step -> control.mayBegin(list, step.volume().id()), () -> lock.isHeld() && leads.getAsBoolean(),
+                    runner.run(batch, step -> control.mayStart(list, step.volume().id()), () -> lock.isHeld() && isLeader.getAsBoolean(),
                                     reporter).stream().filter(outcome -> !reporter.cancelled.contains(outcome.step().volume().id()))
-                            .forEach(outcome -> schedule.ended(outcome.step(), outcome.done(), ticker.nanos()));
+                            .forEach(outcome -> schedule.recordResult(outcome.step(), outcome.done(), ticker.nanos()));
                 }
             }
         }
@@ -138,11 +138,11 @@ public final class AutoRepair implements AutoCloseable {
 
     /** Returns why repair is paused, or an empty string if it is not. */
     private String pauseReason() {
-        return control.told().pauseReason().or(cluster.pauseReason).orElse("");
+        return control.overrides().pauseReason().or(cluster.pauseReason).orElse("");
     }
 
     /** Blocks deletions while the desired replica count is uncertain. */
-    private VolumeStep withoutDoubt(VolumeStep step) {
+    private VolumeStep blockUncertainTrim(VolumeStep step) {
         String doubt = step instanceof VolumeStep.Trim ? cluster.placementDoubt.apply(step.volume().id()) : "";
         return doubt.isEmpty() ? step : new VolumeStep.Stuck(step.volume(), doubt);
     }
@@ -156,26 +156,26 @@ public final class AutoRepair implements AutoCloseable {
     }
 
     /** Reconciles replicas that differ even though they are not being written to. */
-    private void compareCopies() throws InterruptedException {
+    private void compareReplicas() throws InterruptedException {
         RepairOrder<ReplicatedVolume> order = new RepairOrder<>(comparison.find(cluster.all.get()), List.<ReplicatedVolume>of())
-                .instructed(ReplicatedVolume::id, list.first(), _ -> false);
-        List<PlannedRepair> planned = order.planned(PlannedRepair::ofDifferentCopies);
+                .withOverrides(ReplicatedVolume::id, list.prioritized(), _ -> false);
+        List<PlannedRepair> planned = order.planned(PlannedRepair::ofDivergedReplicas);
         String paused = planned.isEmpty() ? "" : pauseReason();
         if (order.due().isEmpty() || !paused.isEmpty()) {
             list.plan(paused, planned, comparison.stuck());
             return;
         }
-        switch (RepairLock.take(locks, ticker)) {
-            case RepairLock.Attempt.Refused(var holder) ->
+        switch (RepairLock.tryAcquire(locks, ticker)) {
+            case RepairLock.Attempt.Denied(var holder) ->
                 list.plan("admin lock is held by " + holder, planned, comparison.stuck());
-            case RepairLock.Attempt.Taken(var lock) -> {
+            case RepairLock.Attempt.Acquired(var lock) -> {
                 try (lock) {
                     list.plan("", planned, comparison.stuck());
                     for (ReplicatedVolume volume : order.due()) {
-                        if (!lock.isHeld() || !leads.getAsBoolean()) return;
-                        if (!control.mayBeginShort(list, volume.id())) continue;
-                        list.begin(PlannedRepair.ofDifferentCopies(volume), Optional.empty());
-                        CopyReconciler.Result result = comparison.reconcile(volume);
+                        if (!lock.isHeld() || !isLeader.getAsBoolean()) return;
+                        if (!control.mayStartShort(list, volume.id())) continue;
+                        list.begin(PlannedRepair.ofDivergedReplicas(volume), Optional.empty());
+                        ReplicaReconciler.Result result = comparison.reconcile(volume);
                         LOG.info("Replica reconciliation: {}", result.text());
                         list.end(volume.id(), result.equal(), result.text());
                     }
@@ -196,7 +196,7 @@ public final class AutoRepair implements AutoCloseable {
         private final Set<VolumeId> cancelled = ConcurrentHashMap.newKeySet();
 
         @Override
-        public void begun(VolumeStep step, Cancellation cancellation) {
+        public void started(VolumeStep step, Cancellation cancellation) {
             LOG.info("Repair started: {}", step.describe());
             list.begin(PlannedRepair.of(step), Optional.of(cancellation));
         }

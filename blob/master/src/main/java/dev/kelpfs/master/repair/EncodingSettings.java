@@ -16,7 +16,7 @@ import java.util.Optional;
 public record EncodingSettings(Map<String, ShardRatio> collections, double fullPercent, Duration quietFor) {
     public static final EncodingSettings OFF = new EncodingSettings(Map.of(), 95, Duration.ofHours(1));
 
-    private static final String OTHERS = "*";
+    private static final String WILDCARD = "*";
 
     public EncodingSettings {
         collections = Map.copyOf(collections);
@@ -26,6 +26,6 @@ public record EncodingSettings(Map<String, ShardRatio> collections, double fullP
     Optional<EncodingPolicy> policy() {
         if (collections.isEmpty()) return Optional.empty();
         return Optional.of(new EncodingPolicy(
-                name -> Optional.ofNullable(collections.getOrDefault(name, collections.get(OTHERS))), fullPercent, quietFor));
+                name -> Optional.ofNullable(collections.getOrDefault(name, collections.get(WILDCARD))), fullPercent, quietFor));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
  */
 public final class NetworkLoss {
     /** Repair is paused if more than a third of the servers are down. */
-    private static final int PART = 3;
+    private static final int MAX_LOST_DIVISOR = 3;
 
     private NetworkLoss() {}
 
@@ -23,7 +23,7 @@ public final class NetworkLoss {
      */
     public static Optional<String> pauseReason(Collection<String> up, Collection<String> down) {
         int all = up.size() + down.size();
-        if (down.size() * PART > all) {
+        if (down.size() * MAX_LOST_DIVISOR > all) {
             return Optional.of(down.size() + " of " + all + " volume servers are down (more than a third), suspected network failure;" + " repair resumes when they reconnect or are removed with cluster.forget");
         }
         Set<String> lost = new HashSet<>(down);

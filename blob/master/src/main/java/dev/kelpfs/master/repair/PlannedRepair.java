@@ -30,7 +30,7 @@ record PlannedRepair(VolumeId volume, String source, String target, long bytes, 
         return new PlannedRepair(task.volume(), "", "", 0, false, task::reason);
     }
 
-    static PlannedRepair ofDifferentCopies(ReplicatedVolume volume) {
+    static PlannedRepair ofDivergedReplicas(ReplicatedVolume volume) {
         return new PlannedRepair(volume.id(), "", "", 0, true, () -> "replicas of volume " + volume.id() + " have diverged");
     }
 }

@@ -23,55 +23,55 @@ import java.util.stream.Stream;
  * replicated state, so it survives restarts and leader changes. Thread-safe.
  */
 public final class RepairControl {
-    private static final Duration LONGEST_PAUSE = Duration.ofDays(7);
+    private static final Duration MAX_POSTPONEMENT = Duration.ofDays(7);
     /** Generous, since a server quickly notices that a copy has been cancelled. */
-    private static final Duration CANCEL_LIMIT = Duration.ofSeconds(20);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
-    private static final int LONGEST_NAME = 200;
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final int MAX_NAME_LENGTH = 200;
     private static final int MEBI_SHIFT = 20;
 
     private final StateLog log;
     private final Ticker ticker;
     private final InstantSource clock;
-    final RepairList copies;
+    final RepairList replicas;
     final RepairList shards;
 
     public RepairControl(StateLog log, RepairSettings settings, Ticker ticker, InstantSource clock) {
         this.log = log;
         this.ticker = ticker;
         this.clock = clock;
-        String notYet = settings.isEnabled() ? "leader just elected; first repair scan pending"
+        String initialPauseReason = settings.isEnabled() ? "leader just elected; first repair scan pending"
                 : "disabled by -repairAfter=0 on the masters";
-        this.copies = new RepairList("Replicated volumes", notYet, ticker, clock);
-        this.shards = new RepairList("Erasure-coded volumes", notYet, ticker, clock);
+        this.replicas = new RepairList("Replicated volumes", initialPauseReason, ticker, clock);
+        this.shards = new RepairList("Erasure-coded volumes", initialPauseReason, ticker, clock);
     }
 
     /** Returns the running, queued and finished repairs, first for replicas and then for shards. */
     public List<AutomaticRepair> status() {
-        Instructions told = told();
-        return Stream.of(copies, shards).map(list -> list.status(told)).toList();
+        RepairOverrides overrides = overrides();
+        return Stream.of(replicas, shards).map(list -> list.status(overrides)).toList();
     }
 
-    Instructions told() {
-        return Instructions.of(log.read(state -> state.repairs()));
+    RepairOverrides overrides() {
+        return RepairOverrides.of(log.read(state -> state.repairs()));
     }
 
     /** Returns whether a due repair may start now. */
-    boolean mayBegin(RepairList list, VolumeId volume) {
-        Instructions told = told();
-        return !told.isPaused() && list.mayBegin(volume)
-                && (list.first().contains(volume) || !told.isPostponed(volume, clock.instant().getEpochSecond()));
+    boolean mayStart(RepairList list, VolumeId volume) {
+        RepairOverrides overrides = overrides();
+        return !overrides.isPaused() && list.mayStart(volume)
+                && (list.prioritized().contains(volume) || !overrides.isPostponed(volume, clock.instant().getEpochSecond()));
     }
 
     /** Like {@link #mayStart}, but for short repairs, which cannot be postponed. */
-    boolean mayBeginShort(RepairList list, VolumeId volume) {
-        return !told().isPaused() && list.mayBegin(volume);
+    boolean mayStartShort(RepairList list, VolumeId volume) {
+        return !overrides().isPaused() && list.mayStart(volume);
     }
 
-    <T> RepairOrder<T> instructed(RepairList list, RepairOrder<T> order, Function<T, VolumeId> volume) {
-        Instructions told = told();
+    <T> RepairOrder<T> applyOverrides(RepairList list, RepairOrder<T> order, Function<T, VolumeId> volume) {
+        RepairOverrides overrides = overrides();
         long now = clock.instant().getEpochSecond();
-        return order.instructed(volume, list.first(), id -> told.isPostponed(id, now));
+        return order.withOverrides(volume, list.prioritized(), id -> overrides.isPostponed(id, now));
     }
 
     /**
@@ -84,45 +84,45 @@ public final class RepairControl {
         return switch (request.getChangeCase()) {
             case PAUSED -> request.getPaused() ? pause(request.getBy()) : resume();
             case BYTES_PER_SECOND -> limit(request.getBytesPerSecond());
-            case FIRST -> first(new VolumeId(request.getFirst()));
+            case FIRST -> prioritize(new VolumeId(request.getFirst()));
             case POSTPONE -> postpone(request.getPostpone());
             case CHANGE_NOT_SET -> throw new IOException("requested repair change is not supported by this release");
         };
     }
 
-    private synchronized void commit(Function<Instructions, RepairInstructions> change) throws IOException {
-        CommitWaiter.now(log, StateCommands.instructRepairs(change.apply(told())), "repair settings are unchanged");
+    private synchronized void commit(Function<RepairOverrides, RepairInstructions> change) throws IOException {
+        CommitWaiter.commit(log, StateCommands.instructRepairs(change.apply(overrides())), "repair settings are unchanged");
     }
 
     private String pause(String by) throws IOException {
-        if (told().pauseReason().isPresent()) return "no change: " + told().pauseReason().get();
-        String name = by.isBlank() ? "somebody" : by.substring(0, Math.min(by.length(), LONGEST_NAME));
-        commit(told -> told.paused(clock.instant().getEpochSecond(), name));
-        int running = copies.countRunning() + shards.countRunning();
+        if (overrides().pauseReason().isPresent()) return "no change: " + overrides().pauseReason().get();
+        String name = by.isBlank() ? "somebody" : by.substring(0, Math.min(by.length(), MAX_NAME_LENGTH));
+        commit(overrides -> overrides.paused(clock.instant().getEpochSecond(), name));
+        int running = replicas.countRunning() + shards.countRunning();
         return "repairs paused until you run cluster.repairs -resume; " + (running == 0 ? "none are running" : "running repairs (" + running + ") will finish unless you cancel them");
     }
 
     private String resume() throws IOException {
-        if (!told().isPaused()) return "no change: repairs were not paused";
-        commit(Instructions::resumed);
+        if (!overrides().isPaused()) return "no change: repairs were not paused";
+        commit(RepairOverrides::resumed);
         return "repairs resumed";
     }
 
     private String limit(long bytesPerSecond) throws IOException {
         if (bytesPerSecond < 0) throw new IOException("rate limit must be at most 2^63 - 1 bytes per second");
-        commit(told -> told.limited(bytesPerSecond));
+        commit(overrides -> overrides.limited(bytesPerSecond));
         return "new copies will be limited to " + (bytesPerSecond == 0
                 ? "the rate configured on the masters (-repairMBps)"
                 : (bytesPerSecond >> MEBI_SHIFT) + " MiB/s each");
     }
 
-    private String first(VolumeId volume) throws IOException {
-        for (RepairList list : List.of(copies, shards)) {
-            if (list.isWaiting(volume)) endPostponement(volume);
+    private String prioritize(VolumeId volume) throws IOException {
+        for (RepairList list : List.of(replicas, shards)) {
+            if (list.isWaiting(volume)) clearPostponement(volume);
             if (list.isRunning(volume)) return "volume " + volume + " is already being repaired";
-            if (!list.hurry(volume)) continue;
+            if (!list.prioritize(volume)) continue;
             int running = list.countRunning();
-            return "volume " + volume + " will be repaired next" + (told().isPaused() || list.isHeld() ? ", once repairs resume"
+            return "volume " + volume + " will be repaired next" + (overrides().isPaused() || list.isPaused() ? ", once repairs resume"
                     : running == 0 ? "" : ", after the running repairs (" + running + ") finish");
         }
         throw new IOException("volume " + volume + " has no pending repair; run cluster.repairs to list pending repairs");
@@ -132,37 +132,37 @@ public final class RepairControl {
      * Clears the postponement of a prioritized volume, so that its next repair, which would mean another lost replica,
      * is not delayed either.
      */
-    private void endPostponement(VolumeId volume) throws IOException {
+    private void clearPostponement(VolumeId volume) throws IOException {
         long now = clock.instant().getEpochSecond();
-        if (told().isPostponed(volume, now)) commit(told -> told.postponed(volume, 0, now));
+        if (overrides().isPostponed(volume, now)) commit(overrides -> overrides.postponed(volume, 0, now));
     }
 
     private String postpone(PostponeRepair request) throws IOException, InterruptedException {
         VolumeId volume = new VolumeId(request.getVolumeId());
         long seconds = Integer.toUnsignedLong(request.getSeconds());
-        if (seconds == 0 || seconds > LONGEST_PAUSE.toSeconds()) {
+        if (seconds == 0 || seconds > MAX_POSTPONEMENT.toSeconds()) {
             throw new IOException("postponement must be between one second and seven days, got " + seconds + " seconds");
         }
-        RepairList list = Stream.of(copies, shards).filter(each -> each.isRunning(volume) || each.isWaiting(volume)).findFirst()
+        RepairList list = Stream.of(replicas, shards).filter(each -> each.isRunning(volume) || each.isWaiting(volume)).findFirst()
                 .orElseThrow(() -> new IOException(
                         "volume " + volume + " has no running or pending repair; run cluster.repairs to list repairs"));
         if (list.isShort(volume)) {
             throw new IOException("replicas of volume " + volume + " are being reconciled; this finishes quickly and cannot be postponed or cancelled");
         }
         long now = clock.instant().getEpochSecond();
-        commit(told -> told.postponed(volume, now + seconds, now));
-        list.endHurry(volume);
+        commit(overrides -> overrides.postponed(volume, now + seconds, now));
+        list.deprioritize(volume);
         String until = "it will not start before " + Instant.ofEpochSecond(now + seconds) + " unless you run cluster.repairs -first=" + volume;
         if (!list.isRunning(volume)) return "repair of volume " + volume + " postponed; " + until;
         list.cancellation(volume).ifPresent(cancellation -> cancellation.cancel());
         long startNanos = ticker.nanos();
         while (list.isRunning(volume)) {
-            if (ticker.since(startNanos).compareTo(CANCEL_LIMIT) > 0) {
-                throw new IOException("repair of volume " + volume + " is still running " + CANCEL_LIMIT.toSeconds() + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
+            if (ticker.since(startNanos).compareTo(CANCEL_TIMEOUT) > 0) {
+                throw new IOException("repair of volume " + volume + " is still running " + CANCEL_TIMEOUT.toSeconds() + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
             }
-            ticker.sleep(BETWEEN_LOOKS);
+            ticker.sleep(POLL_INTERVAL);
         }
-        boolean isDone = list.lastEnded(volume).filter(repair -> repair.getState() == RepairState.REPAIR_DONE).isPresent();
+        boolean isDone = list.lastFinished(volume).filter(repair -> repair.getState() == RepairState.REPAIR_DONE).isPresent();
         return isDone ? "repair of volume " + volume + " finished before it could be cancelled"
                 : "repair of volume " + volume + " cancelled; " + until;
     }

@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 /** Tracks the running, queued and finished repairs of one kind, for display to administrators. Thread-safe. */
 final class RepairList {
     private static final Logger LOG = LoggerFactory.getLogger(RepairList.class);
-    private static final int REMEMBERED = 50;
-    private static final int SHOWN = 200;
+    private static final int MAX_HISTORY = 50;
+    private static final int MAX_SHOWN = 200;
 
-    private final String what;
+    private final String title;
     private final Ticker ticker;
     private final InstantSource clock;
 
@@ -36,11 +36,11 @@ final class RepairList {
     @GuardedBy("this")
     private Map<VolumeId, PlannedRepair> waiting = Map.of();
     /** Queued repairs that an administrator has prioritized. */
-    private final Set<VolumeId> first = new LinkedHashSet<>();
+    private final Set<VolumeId> prioritized = new LinkedHashSet<>();
     @GuardedBy("this")
     private final Map<VolumeId, Running> running = new LinkedHashMap<>();
     @GuardedBy("this")
-    private final Deque<VolumeRepair> ended = new ArrayDeque<>();
+    private final Deque<VolumeRepair> finished = new ArrayDeque<>();
 
     private static final class Running {
         private final PlannedRepair repair;
@@ -61,9 +61,9 @@ final class RepairList {
      * @param title the kind of repair, as a heading
      * @param initialPauseReason the pause reason reported until the first plan
      */
-    RepairList(String what, String notYet, Ticker ticker, InstantSource clock) {
-        this.what = what;
-        this.paused = notYet;
+    RepairList(String title, String initialPauseReason, Ticker ticker, InstantSource clock) {
+        this.title = title;
+        this.paused = initialPauseReason;
         this.ticker = ticker;
         this.clock = clock;
     }
@@ -76,13 +76,13 @@ final class RepairList {
      * @param problems one message for each problem that needs an administrator
      */
     synchronized void plan(String reason, List<PlannedRepair> planned, List<String> problems) {
-        if (!reason.equals(paused)) LOG.info("{}: repair {}", what, reason.isEmpty() ? "resumed" : "paused: " + reason);
+        if (!reason.equals(paused)) LOG.info("{}: repair {}", title, reason.isEmpty() ? "resumed" : "paused: " + reason);
         paused = reason;
-        stuck = problems.stream().limit(SHOWN).toList();
+        stuck = problems.stream().limit(MAX_SHOWN).toList();
         running.clear();
         waiting = new LinkedHashMap<>();
         planned.forEach(repair -> waiting.put(repair.volume(), repair));
-        first.retainAll(waiting.keySet());
+        prioritized.retainAll(waiting.keySet());
     }
 
     /**
@@ -92,7 +92,7 @@ final class RepairList {
      */
     synchronized void begin(PlannedRepair repair, Optional<Cancellation> cancellation) {
         waiting.remove(repair.volume());
-        first.remove(repair.volume());
+        prioritized.remove(repair.volume());
         running.put(repair.volume(), new Running(repair, cancellation, ticker.nanos()));
     }
 
@@ -118,20 +118,20 @@ final class RepairList {
         RepairState state = isDone ? RepairState.REPAIR_DONE : isCancelled ? RepairState.REPAIR_CANCELLED : RepairState.REPAIR_FAILED;
         VolumeRepair.Builder entry = known == null ? VolumeRepair.newBuilder().setVolumeId(volume.bits()) : message(known);
         // Server errors caused by the cancellation are not worth showing.
-        ended.addFirst(entry.setState(state).setText(isCancelled && !isDone ? entry.getText() : text)
+        finished.addFirst(entry.setState(state).setText(isCancelled && !isDone ? entry.getText() : text)
                 .setEpochSeconds(clock.instant().getEpochSecond()).build());
-        if (ended.size() > REMEMBERED) ended.removeLast();
+        if (finished.size() > MAX_HISTORY) finished.removeLast();
         return state;
     }
 
     /** Returns the volumes that an administrator has prioritized. */
-    synchronized Set<VolumeId> first() {
-        return Set.copyOf(first);
+    synchronized Set<VolumeId> prioritized() {
+        return Set.copyOf(prioritized);
     }
 
     /** Returns false while other volumes have priority. */
-    synchronized boolean mayBegin(VolumeId volume) {
-        return first.isEmpty() || first.contains(volume);
+    synchronized boolean mayStart(VolumeId volume) {
+        return prioritized.isEmpty() || prioritized.contains(volume);
     }
 
     /**
@@ -139,17 +139,17 @@ final class RepairList {
      *
      * @return false if the volume has no pending repair
      */
-    synchronized boolean hurry(VolumeId volume) {
-        return waiting.containsKey(volume) && (first.add(volume) || first.contains(volume));
+    synchronized boolean prioritize(VolumeId volume) {
+        return waiting.containsKey(volume) && (prioritized.add(volume) || prioritized.contains(volume));
     }
 
     /** Undoes {@link #prioritize}. */
-    synchronized void endHurry(VolumeId volume) {
-        first.remove(volume);
+    synchronized void deprioritize(VolumeId volume) {
+        prioritized.remove(volume);
     }
 
     /** Returns whether repair is paused. */
-    synchronized boolean isHeld() {
+    synchronized boolean isPaused() {
         return !paused.isEmpty();
     }
 
@@ -178,23 +178,23 @@ final class RepairList {
     }
 
     /** Returns the outcome of the volume's most recent repair. */
-    synchronized Optional<VolumeRepair> lastEnded(VolumeId volume) {
-        return ended.stream().filter(repair -> repair.getVolumeId() == volume.bits()).findFirst();
+    synchronized Optional<VolumeRepair> lastFinished(VolumeId volume) {
+        return finished.stream().filter(repair -> repair.getVolumeId() == volume.bits()).findFirst();
     }
 
-    synchronized AutomaticRepair status(Instructions told) {
-        AutomaticRepair.Builder status = AutomaticRepair.newBuilder().setWhat(what).setPaused(told.pauseReason().orElse(paused))
+    synchronized AutomaticRepair status(RepairOverrides overrides) {
+        AutomaticRepair.Builder status = AutomaticRepair.newBuilder().setWhat(title).setPaused(overrides.pauseReason().orElse(paused))
                 .addAllStuck(stuck).setWaiting(waiting.size())
                 .setWaitingBytes(waiting.values().stream().mapToLong(PlannedRepair::bytes).sum());
         running.values().forEach(each -> status.addRepairs(message(each)));
         long now = clock.instant().getEpochSecond();
-        waiting.values().stream().limit(SHOWN).forEach(repair -> {
-            boolean isPostponed = told.isPostponed(repair.volume(), now) && !first.contains(repair.volume()) && !repair.isShort();
+        waiting.values().stream().limit(MAX_SHOWN).forEach(repair -> {
+            boolean isPostponed = overrides.isPostponed(repair.volume(), now) && !prioritized.contains(repair.volume()) && !repair.isShort();
             status.addRepairs(message(repair).setState(isPostponed ? RepairState.REPAIR_POSTPONED : RepairState.REPAIR_WAITING)
-                    .setEpochSeconds(isPostponed ? told.postponed().getOrDefault(repair.volume(), 0L) : 0)
-                    .setFirst(first.contains(repair.volume())));
+                    .setEpochSeconds(isPostponed ? overrides.postponed().getOrDefault(repair.volume(), 0L) : 0)
+                    .setFirst(prioritized.contains(repair.volume())));
         });
-        return status.addAllRepairs(ended).build();
+        return status.addAllRepairs(finished).build();
     }
 
     private VolumeRepair.Builder message(Running known) {

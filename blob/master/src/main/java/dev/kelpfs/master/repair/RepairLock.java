@@ -14,7 +14,7 @@ final class RepairLock implements AutoCloseable {
     /** The lock name that shells use. */
     private static final String NAME = "shell";
     private static final String CLIENT = "the master leader";
-    private static final Duration RENEW_AFTER = Duration.ofSeconds(3);
+    private static final Duration RENEW_INTERVAL = Duration.ofSeconds(3);
 
     private final AdminLocks locks;
     private final Ticker ticker;
@@ -29,26 +29,26 @@ final class RepairLock implements AutoCloseable {
 
     /** The result of an attempt to acquire the lock. */
     sealed interface Attempt {
-        record Taken(RepairLock lock) implements Attempt {}
+        record Acquired(RepairLock lock) implements Attempt {}
 
         /**
          * The lock is not available.
          *
          * @param holder the holder and its current activity
          */
-        record Refused(String holder) implements Attempt {}
+        record Denied(String holder) implements Attempt {}
     }
 
-    static Attempt take(AdminLocks locks, Ticker ticker) {
+    static Attempt tryAcquire(AdminLocks locks, Ticker ticker) {
         return switch (locks.lease(NAME, CLIENT, "restoring volume replicas", 0, 0)) {
             case AdminLocks.Outcome.Leased first -> {
                 RepairLock lock = new RepairLock(locks, ticker, first);
                 lock.renewer.start();
-                yield new Attempt.Taken(lock);
+                yield new Attempt.Acquired(lock);
             }
             case AdminLocks.Outcome.Held(var client, var message) ->
-                new Attempt.Refused(message.isEmpty() ? client : client + " (" + message + ")");
-            case AdminLocks.Outcome.TooMany(int count) -> new Attempt.Refused(count + " other clients (lock limit reached)");
+                new Attempt.Denied(message.isEmpty() ? client : client + " (" + message + ")");
+            case AdminLocks.Outcome.TooMany(int count) -> new Attempt.Denied(count + " other clients (lock limit reached)");
         };
     }
 
@@ -64,7 +64,7 @@ final class RepairLock implements AutoCloseable {
     private void renew() {
         try {
             for (AdminLocks.Outcome.Leased held = lease.get(); held != null; held = lease.get()) {
-                ticker.sleep(RENEW_AFTER);
+                ticker.sleep(RENEW_INTERVAL);
                 AdminLocks.Outcome renewed =
                         locks.lease(NAME, CLIENT, "restoring volume replicas", held.token(), held.sinceEpochNanos());
                 if (renewed instanceof AdminLocks.Outcome.Leased now) {

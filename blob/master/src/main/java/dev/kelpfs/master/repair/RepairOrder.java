@@ -24,17 +24,17 @@ record RepairOrder<T>(List<T> due, List<T> later) {
      * Returns this order with administrator overrides applied: prioritized volumes come first even if not yet due, and
      * postponed volumes are deferred.
      */
-    RepairOrder<T> instructed(Function<T, VolumeId> volume, Set<VolumeId> first, Predicate<VolumeId> isPostponed) {
+    RepairOrder<T> withOverrides(Function<T, VolumeId> volume, Set<VolumeId> first, Predicate<VolumeId> isPostponed) {
         List<T> now = new ArrayList<>();
-        List<T> notNow = new ArrayList<>();
+        List<T> deferred = new ArrayList<>();
         Predicate<T> isFirst = repair -> first.contains(volume.apply(repair));
         Stream.concat(due.stream(), later.stream()).filter(isFirst).forEach(now::add);
-        due.stream().filter(isFirst.negate()).forEach(repair -> (isPostponed.test(volume.apply(repair)) ? notNow : now).add(repair));
-        later.stream().filter(isFirst.negate()).forEach(notNow::add);
-        return new RepairOrder<>(now, notNow);
+        due.stream().filter(isFirst.negate()).forEach(repair -> (isPostponed.test(volume.apply(repair)) ? deferred : now).add(repair));
+        later.stream().filter(isFirst.negate()).forEach(deferred::add);
+        return new RepairOrder<>(now, deferred);
     }
 
-    List<PlannedRepair> planned(Function<T, PlannedRepair> form) {
-        return Stream.concat(due.stream(), later.stream()).map(form).toList();
+    List<PlannedRepair> planned(Function<T, PlannedRepair> mapper) {
+        return Stream.concat(due.stream(), later.stream()).map(mapper).toList();
     }
 }

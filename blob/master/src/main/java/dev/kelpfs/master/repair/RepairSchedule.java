@@ -17,8 +17,8 @@ import java.util.function.Predicate;
  * volume has needed its step and which steps have failed. Not thread-safe.
  */
 final class RepairSchedule {
-    private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
-    private static final long MAX_PAUSE_NANOS = Duration.ofHours(1).toNanos();
+    private static final long INITIAL_BACKOFF_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long MAX_BACKOFF_NANOS = Duration.ofHours(1).toNanos();
     private static final int MAX_DOUBLINGS = 10;
 
     private final RepairSettings settings;
@@ -65,31 +65,31 @@ final class RepairSchedule {
      * @param isAwaited true for volumes with a replica on a disconnected server
      */
     Decision decide(List<VolumeStep> plan, Predicate<VolumeId> isAwaited, long nowNanos) {
-        Map<VolumeId, Wait> still = new HashMap<>();
+        Map<VolumeId, Wait> stillWaiting = new HashMap<>();
         List<VolumeStep> due = new ArrayList<>();
         List<VolumeStep> later = new ArrayList<>();
         List<VolumeStep.Stuck> stuck = new ArrayList<>();
         for (VolumeStep step : plan) {
-            if (step instanceof VolumeStep.Stuck forPeople) {
-                stuck.add(forPeople);
+            if (step instanceof VolumeStep.Stuck stuckStep) {
+                stuck.add(stuckStep);
                 continue;
             }
             VolumeId id = step.volume().id();
             Wait before = waiting.get(id);
             Wait wait = before != null && before.kind.equals(step.getClass()) ? before : new Wait(step.getClass(), nowNanos);
-            still.put(id, wait);
+            stillWaiting.put(id, wait);
             boolean awaited = step instanceof VolumeStep.Add && isAwaited.test(id);
             long maxWaitNanos = (awaited ? settings.after() : settings.settling()).toNanos();
             boolean isDue = nowNanos - wait.sinceNanos >= maxWaitNanos && !isPostponed(id, nowNanos);
             (isDue ? due : later).add(step);
         }
-        waiting = still;
-        failures.keySet().retainAll(still.keySet());
+        waiting = stillWaiting;
+        failures.keySet().retainAll(stillWaiting.keySet());
         return new Decision(due, later, stuck);
     }
 
     /** Records the result of a step. Failed steps are retried with exponential backoff. */
-    void ended(VolumeStep step, boolean done, long nowNanos) {
+    void recordResult(VolumeStep step, boolean done, long nowNanos) {
         if (done) {
             failures.remove(step.volume().id());
             return;
@@ -109,12 +109,12 @@ final class RepairSchedule {
     private boolean isPostponed(VolumeId id, long nowNanos) {
         Failure last = failures.get(id);
         if (last == null) return false;
-        long pause = Math.min(MAX_PAUSE_NANOS, FIRST_PAUSE_NANOS << Math.min(last.count - 1, MAX_DOUBLINGS));
-        return nowNanos - last.atNanos < pause;
+        long backoff = Math.min(MAX_BACKOFF_NANOS, INITIAL_BACKOFF_NANOS << Math.min(last.count - 1, MAX_DOUBLINGS));
+        return nowNanos - last.atNanos < backoff;
     }
 
     /** Restarts all grace periods, because volumes have not been scanned for a while. */
-    void forget() {
+    void reset() {
         waiting = new HashMap<>();
     }
 }

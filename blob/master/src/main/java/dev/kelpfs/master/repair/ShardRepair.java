@@ -37,17 +37,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class ShardRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardRepair.class);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
     /** Maximum interval between scans for volumes to encode. */
     private static final Duration MAX_ENCODING_INTERVAL = Duration.ofMinutes(1);
-    private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
+    private static final Duration FAILURE_BACKOFF = Duration.ofMinutes(10);
     /** Number of tasks to run before releasing the admin lock, so that administrators can acquire it. */
-    private static final int BATCH = 4;
+    private static final int BATCH_SIZE = 4;
 
     private final RepairSettings settings;
     private final Optional<EncodingPolicy> policy;
     private final Cluster cluster;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeader;
     private final AdminLocks locks;
     private final Ticker ticker;
     private final RpcChannels channels;
@@ -76,42 +76,42 @@ public final class ShardRepair implements AutoCloseable {
             InstantSource clock) {}
 
     public ShardRepair(
-            RepairSettings settings, EncodingSettings encoding, Cluster cluster, RepairControl control, BooleanSupplier leads,
+            RepairSettings settings, EncodingSettings encoding, Cluster cluster, RepairControl control, BooleanSupplier isLeader,
             AdminLocks locks, Ticker ticker, RpcChannels channels, RandomGenerator random) {
         this.control = control;
         this.list = control.shards;
         this.settings = settings;
         this.policy = encoding.policy();
         this.cluster = cluster;
-        this.leads = leads;
+        this.isLeader = isLeader;
         this.locks = locks;
         this.ticker = ticker;
         this.channels = channels;
         this.random = random;
         this.encodingNanos = ticker.nanos();
         this.task = new PeriodicTask("erasure-coded volume scan", Thread.ofVirtual().name("kelp-master-shards").factory(),
-                ticker, BETWEEN_LOOKS, this::lookIfDue);
+                ticker, SCAN_INTERVAL, this::scanIfDue);
     }
 
     public void start() {
         if (settings.isEnabled() || policy.isPresent()) task.start();
     }
 
-    private void lookIfDue() throws InterruptedException {
-        boolean encodes = policy.isPresent() && ticker.since(encodingNanos).compareTo(betweenEncodings(policy.get())) >= 0;
-        if (!leads.getAsBoolean() || (cluster.isComplete.getAsBoolean() && !encodes)) {
+    private void scanIfDue() throws InterruptedException {
+        boolean encodingDue = policy.isPresent() && ticker.since(encodingNanos).compareTo(encodingInterval(policy.get())) >= 0;
+        if (!isLeader.getAsBoolean() || (cluster.isComplete.getAsBoolean() && !encodingDue)) {
             if (policy.isEmpty()) list.plan("", List.of(), List.of());
             return;
         }
-        if (encodes) encodingNanos = ticker.nanos();
-        look();
+        if (encodingDue) encodingNanos = ticker.nanos();
+        scan();
     }
 
-    private static Duration betweenEncodings(EncodingPolicy policy) {
+    private static Duration encodingInterval(EncodingPolicy policy) {
         return policy.quietFor().compareTo(MAX_ENCODING_INTERVAL) < 0 ? policy.quietFor() : MAX_ENCODING_INTERVAL;
     }
 
-    private void look() throws InterruptedException {
+    private void scan() throws InterruptedException {
         ShardTask.Plan plan = ShardTask.plan(
                 cluster.view.get(), policy, cluster.sizeLimitBytes, cluster.clock.instant().getEpochSecond());
         List<ShardTask> tasks =
@@ -123,21 +123,21 @@ public final class ShardRepair implements AutoCloseable {
         for (ShardTask task : tasks) {
             long since = sinceNanos.computeIfAbsent(task.key(), _ -> ticker.nanos());
             Long failed = failedNanos.get(task.key());
-            boolean putOff = failed != null && ticker.since(failed).compareTo(AFTER_FAILURE) < 0;
-            if (!putOff && ticker.since(since).compareTo(waitBefore(task.kind())) >= 0) due.add(task);
+            boolean inBackoff = failed != null && ticker.since(failed).compareTo(FAILURE_BACKOFF) < 0;
+            if (!inBackoff && ticker.since(since).compareTo(gracePeriod(task.kind())) >= 0) due.add(task);
         }
-        RepairOrder<ShardTask> order = control.instructed(
+        RepairOrder<ShardTask> order = control.applyOverrides(
                 list, new RepairOrder<>(due, tasks.stream().filter(task -> !due.contains(task)).toList()), ShardTask::volume);
         List<PlannedRepair> planned = order.planned(PlannedRepair::of);
-        String paused = tasks.isEmpty() ? "" : control.told().pauseReason().or(cluster.pauseReason).orElse("");
+        String paused = tasks.isEmpty() ? "" : control.overrides().pauseReason().or(cluster.pauseReason).orElse("");
         if (order.due().isEmpty() || !paused.isEmpty()) {
             list.plan(paused, planned, plan.stuck());
             return;
         }
         // A volume's replicas are still needed while an administrator is encoding it.
-        switch (RepairLock.take(locks, ticker)) {
-            case RepairLock.Attempt.Refused(var holder) -> list.plan("admin lock is held by " + holder, planned, plan.stuck());
-            case RepairLock.Attempt.Taken(var lock) -> {
+        switch (RepairLock.tryAcquire(locks, ticker)) {
+            case RepairLock.Attempt.Denied(var holder) -> list.plan("admin lock is held by " + holder, planned, plan.stuck());
+            case RepairLock.Attempt.Acquired(var lock) -> {
                 list.plan("", planned, plan.stuck());
                 run(lock, order.due());
             }
@@ -146,15 +146,15 @@ public final class ShardRepair implements AutoCloseable {
 
     private void run(RepairLock held, List<ShardTask> due) throws InterruptedException {
         try (RepairLock lock = held) {
-            for (ShardTask task : due.subList(0, Math.min(BATCH, due.size()))) {
-                if (!lock.isHeld() || !leads.getAsBoolean()) return;
-                if (!control.mayBegin(list, task.volume())) continue;
+            for (ShardTask task : due.subList(0, Math.min(BATCH_SIZE, due.size()))) {
+                if (!lock.isHeld() || !isLeader.getAsBoolean()) return;
+                if (!control.mayStart(list, task.volume())) continue;
                 LOG.info("Starting erasure coding task: {}", task.reason());
                 Cancellation cancellation = new Cancellation();
                 list.begin(PlannedRepair.of(task), Optional.of(cancellation));
                 try {
-                    run(task, new EcContext(channels, random, cluster.view::get, () -> lock.isHeld() && leads.getAsBoolean(),
-                            ticker::sleep, LOG::info, control.told().bytesPerSecond(settings.bytesPerSecond()), cancellation));
+                    run(task, new EcContext(channels, random, cluster.view::get, () -> lock.isHeld() && isLeader.getAsBoolean(),
+                            ticker::sleep, LOG::info, control.overrides().bytesPerSecond(settings.bytesPerSecond()), cancellation));
                     list.end(task.volume(), true, task.reason() + ": done");
                 } catch (StepFailedException failed) {
                     RepairState state = list.end(task.volume(), false, task.reason() + ": " + failed.getMessage());
@@ -166,7 +166,7 @@ public final class ShardRepair implements AutoCloseable {
         }
     }
 
-    private Duration waitBefore(ShardTask.Kind kind) {
+    private Duration gracePeriod(ShardTask.Kind kind) {
         return switch (kind) {
             case REBUILD -> settings.after();
             case REMOVE_SURPLUS -> settings.settling();
@@ -176,7 +176,7 @@ public final class ShardRepair implements AutoCloseable {
 
     private static void run(ShardTask task, EcContext context) throws StepFailedException, InterruptedException {
         EcCluster now = context.master().cluster();
-        VolumeShards volume = now.coded().get(task.volume());
+        VolumeShards volume = now.ecVolumes().get(task.volume());
         switch (task.kind()) {
             // If a volume already has all its shards, encoding only verifies them and deletes the replicas.
             case REMOVE_PLAIN, ENCODE -> {

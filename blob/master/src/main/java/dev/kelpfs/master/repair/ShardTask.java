@@ -50,7 +50,7 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
         List<ShardTask> rebuilds = new ArrayList<>();
         List<ShardTask> others = new ArrayList<>();
         List<String> stuck = new ArrayList<>();
-        for (VolumeShards volume : cluster.coded().values()) {
+        for (VolumeShards volume : cluster.ecVolumes().values()) {
             int missing = Integer.bitCount(volume.missing());
             boolean plain = cluster.plain().containsKey(volume.id());
             if (missing == 0 && plain) {
@@ -66,12 +66,12 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
             }
         }
         rebuilds.sort(Comparator.comparingInt(
-                task -> -Integer.bitCount(Objects.requireNonNull(cluster.coded().get(task.volume)).missing())));
+                task -> -Integer.bitCount(Objects.requireNonNull(cluster.ecVolumes().get(task.volume)).missing())));
         List<ShardTask> tasks = new ArrayList<>(rebuilds);
         tasks.addAll(others);
-        policy.ifPresent(selection -> cluster.plain().forEach((id, copies) -> {
-            if (cluster.coded().containsKey(id)) return;
-            selection.ratio(copies, sizeLimitBytes, nowEpochSeconds).ifPresent(ratio -> {
+        policy.ifPresent(selection -> cluster.plain().forEach((id, replicas) -> {
+            if (cluster.ecVolumes().containsKey(id)) return;
+            selection.ratio(replicas, sizeLimitBytes, nowEpochSeconds).ifPresent(ratio -> {
                 EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
                 if (plan.after().covers(plan.before())) {
                     tasks.add(new ShardTask(Kind.ENCODE, id, ratio, "volume " + id + " is full and idle"));

@@ -53,7 +53,7 @@ public final class AdminOperations {
         return switch (collections.remove(request.getName())) {
             case CollectionRemover.Result.Removed _ -> CollectionDeleteResponse.getDefaultInstance();
             case CollectionRemover.Result.Unknown() -> CollectionDeleteResponse.getDefaultInstance();
-            case CollectionRemover.Result.Refused(var reason) -> throw status(Status.FAILED_PRECONDITION, reason);
+            case CollectionRemover.Result.Rejected(var reason) -> throw status(Status.FAILED_PRECONDITION, reason);
             case CollectionRemover.Result.Incomplete(var reason) -> throw status(Status.UNKNOWN, reason);
         };
     }
@@ -63,7 +63,7 @@ public final class AdminOperations {
                 new VacuumRequest(request.getGarbageThreshold(), request.getVolumeId(), request.getCollection()));
         if (!summary.failures().isEmpty()) throw status(Status.UNKNOWN, summary.describe());
         if (request.getVolumeId() != 0) {
-            if (!summary.notNow().isEmpty()) throw status(Status.UNKNOWN, summary.notNow().getFirst());
+            if (!summary.skipped().isEmpty()) throw status(Status.UNKNOWN, summary.skipped().getFirst());
             if (summary.rewritten() + summary.clean() == 0) {
                 throw status(Status.UNKNOWN, "volume id " + Integer.toUnsignedString(request.getVolumeId()) + " not found"
                         + (request.getCollection().isEmpty() ? "" : " in collection " + request.getCollection()));

@@ -20,7 +20,7 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
     }
 
     private final Assign assign;
-    private final ServerCallStreamObserver<AssignResponse> answers;
+    private final ServerCallStreamObserver<AssignResponse> responses;
     private boolean ended;
     /**
      * True while reading is paused because the response stream is not ready. gRPC never calls this observer and its
@@ -28,26 +28,26 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
      */
     private boolean paused;
 
-    AssignStreamHandler(Assign assign, StreamObserver<AssignResponse> answers) {
+    AssignStreamHandler(Assign assign, StreamObserver<AssignResponse> responses) {
         this.assign = assign;
-        this.answers = (ServerCallStreamObserver<AssignResponse>) answers;
-        this.answers.disableAutoRequest();
-        this.answers.setOnReadyHandler(() -> {
+        this.responses = (ServerCallStreamObserver<AssignResponse>) responses;
+        this.responses.disableAutoRequest();
+        this.responses.setOnReadyHandler(() -> {
             if (paused) requestNext();
         });
-        this.answers.request(1);
+        this.responses.request(1);
     }
 
     private void requestNext() {
-        paused = !answers.isReady();
-        if (!paused) answers.request(1);
+        paused = !responses.isReady();
+        if (!paused) responses.request(1);
     }
 
     @Override
     public void onNext(AssignRequest request) {
         if (ended) return;
         try {
-            answers.onNext(assign.assign(request));
+            responses.onNext(assign.assign(request));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             end(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
@@ -55,7 +55,7 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
             StatusRuntimeException failure = GrpcResponses.failure(failed);
             switch (failure.getStatus().getCode()) {
                 case UNAVAILABLE, RESOURCE_EXHAUSTED ->
-                    answers.onNext(AssignResponse.newBuilder().setError(failure.getMessage()).build());
+                    responses.onNext(AssignResponse.newBuilder().setError(failure.getMessage()).build());
                 default -> end(failure);
             }
         }
@@ -64,17 +64,17 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
 
     private void end(StatusRuntimeException failure) {
         ended = true;
-        answers.onError(failure);
+        responses.onError(failure);
     }
 
     @Override
-    public void onError(Throwable cut) {
+    public void onError(Throwable error) {
         ended = true;
     }
 
     @Override
     public void onCompleted() {
-        if (!ended) answers.onCompleted();
+        if (!ended) responses.onCompleted();
         ended = true;
     }
 }

@@ -8,7 +8,7 @@ final class DiscardingObserver<Q> implements StreamObserver<Q> {
     public void onNext(Q message) {}
 
     @Override
-    public void onError(Throwable cut) {}
+    public void onError(Throwable error) {}
 
     @Override
     public void onCompleted() {}

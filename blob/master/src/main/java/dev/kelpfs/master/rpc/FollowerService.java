@@ -36,15 +36,15 @@ import java.util.concurrent.Executor;
  */
 public final class FollowerService implements BindableService {
     /** Calls that are not idempotent. */
-    private static final Set<String> NOT_REPEATABLE = Set.of(
+    private static final Set<String> NON_IDEMPOTENT = Set.of(
             "VolumeGrow", "CollectionDelete", "VacuumVolume", "LeaseAdminToken", "ReleaseAdminToken", "RaftAddServer",
             "RaftRemoveServer", "RaftLeadershipTransfer");
 
-    private final GrpcResponses answers;
-    private final GrpcForwarder forward;
+    private final GrpcResponses responses;
+    private final GrpcForwarder forwarder;
     private final GetMasterConfigurationResponse configuration;
     private final InstantSource clock;
-    private final Executor waiters;
+    private final Executor blockingExecutor;
 
     /**
      * Creates the service.
@@ -54,13 +54,13 @@ public final class FollowerService implements BindableService {
      * @param blockingExecutor runs calls that wait for the leader
      */
     public FollowerService(
-            GrpcResponses answers, GrpcForwarder forward, GetMasterConfigurationResponse configuration, InstantSource clock,
-            Executor waiters) {
-        this.answers = answers;
-        this.forward = forward;
+            GrpcResponses responses, GrpcForwarder forwarder, GetMasterConfigurationResponse configuration, InstantSource clock,
+            Executor blockingExecutor) {
+        this.responses = responses;
+        this.forwarder = forwarder;
         this.configuration = configuration;
         this.clock = clock;
-        this.waiters = waiters;
+        this.blockingExecutor = blockingExecutor;
     }
 
     @Override
@@ -87,26 +87,26 @@ public final class FollowerService implements BindableService {
 
     private <Q, A> void addForwarded(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
         ServerCallHandler<Q, A> handler = method.getType() == MethodDescriptor.MethodType.UNARY
-                ? ServerCalls.asyncUnaryCall((request, answer) -> atLeader(method, request, answer))
-                : ServerCalls.asyncBidiStreamingCall(answer -> {
-                    answer.onError(notLeader());
+                ? ServerCalls.asyncUnaryCall((request, observer) -> forwardToLeader(method, request, observer))
+                : ServerCalls.asyncBidiStreamingCall(observer -> {
+                    observer.onError(notLeader());
                     return new DiscardingObserver<>();
                 });
         service.addMethod(method, handler);
     }
 
-    private <Q, A> void atLeader(MethodDescriptor<Q, A> method, Q request, StreamObserver<A> answer) {
-        boolean repeatable = !NOT_REPEATABLE.contains(String.valueOf(method.getBareMethodName()));
-        waiters.execute(() -> {
+    private <Q, A> void forwardToLeader(MethodDescriptor<Q, A> method, Q request, StreamObserver<A> observer) {
+        boolean idempotent = !NON_IDEMPOTENT.contains(String.valueOf(method.getBareMethodName()));
+        blockingExecutor.execute(() -> {
             try {
-                A message = forward.forward(method, request, repeatable);
-                answer.onNext(message);
-                answer.onCompleted();
+                A message = forwarder.forward(method, request, idempotent);
+                observer.onNext(message);
+                observer.onCompleted();
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                answer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+                observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
             } catch (RuntimeException failed) {
-                answer.onError(GrpcResponses.failure(failed));
+                observer.onError(GrpcResponses.failure(failed));
             }
         });
     }
@@ -115,62 +115,62 @@ public final class FollowerService implements BindableService {
      * Serves a lookup from the registry, or forwards it if a volume is missing: the volume may be new, and only the
      * leader can confirm that it does not exist.
      */
-    private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> answer) {
-        LookupVolumeResponse here;
+    private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
+        LookupVolumeResponse local;
         try {
-            here = answers.locations(request);
-        } catch (StatusRuntimeException unsure) {
-            atLeader(SeaweedGrpc.getLookupVolumeMethod(), request, answer);
+            local = responses.locations(request);
+        } catch (StatusRuntimeException notAuthoritative) {
+            forwardToLeader(SeaweedGrpc.getLookupVolumeMethod(), request, observer);
             return;
         }
-        answer.onNext(here);
-        answer.onCompleted();
+        observer.onNext(local);
+        observer.onCompleted();
     }
 
-    private void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> answer) {
-        String leader = answers.leadership().leader().map(ServerAddress::withBothPorts).orElse("");
-        answer.onNext(configuration.toBuilder().setLeader(leader).build());
-        answer.onCompleted();
+    private void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
+        String leader = responses.leadership().leader().map(ServerAddress::withBothPorts).orElse("");
+        observer.onNext(configuration.toBuilder().setLeader(leader).build());
+        observer.onCompleted();
     }
 
-    private void ping(PingRequest request, StreamObserver<PingResponse> answer) {
+    private void ping(PingRequest request, StreamObserver<PingResponse> observer) {
         if (!request.getTarget().isEmpty()) {
-            atLeader(SeaweedGrpc.getPingMethod(), request, answer);
+            forwardToLeader(SeaweedGrpc.getPingMethod(), request, observer);
             return;
         }
         long nanos = EpochNanos.now(clock);
-        answer.onNext(PingResponse.newBuilder().setStartTimeNs(nanos).setStopTimeNs(nanos).build());
-        answer.onCompleted();
+        observer.onNext(PingResponse.newBuilder().setStartTimeNs(nanos).setStopTimeNs(nanos).build());
+        observer.onCompleted();
     }
 
-    private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> answer) {
-        Optional<ServerAddress> leader = answers.leadership().leader();
+    private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> observer) {
+        Optional<ServerAddress> leader = responses.leadership().leader();
         // True if this master was just elected and its term has not started yet. The volume server then retries
         // immediately.
-        boolean aboutToLead = leader.filter(answers.leadership().address()::isSameServer).isPresent();
+        boolean aboutToLead = leader.filter(responses.leadership().address()::isSameServer).isPresent();
         if (leader.isEmpty() || aboutToLead) {
-            answer.onError(notLeader());
+            observer.onError(notLeader());
         } else {
-            answer.onNext(HeartbeatResponse.newBuilder().setLeader(leader.get().withBothPorts()).build());
-            answer.onCompleted();
+            observer.onNext(HeartbeatResponse.newBuilder().setLeader(leader.get().withBothPorts()).build());
+            observer.onCompleted();
         }
         return new DiscardingObserver<>();
     }
 
-    private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> answer) {
-        Optional<ServerAddress> leader = answers.leadership().leader();
+    private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> observer) {
+        Optional<ServerAddress> leader = responses.leadership().leader();
         if (leader.isEmpty()) {
-            answer.onError(notLeader());
+            observer.onError(notLeader());
         } else {
-            answer.onNext(KeepConnectedResponse.newBuilder()
+            observer.onNext(KeepConnectedResponse.newBuilder()
                     .setVolumeLocation(VolumeLocation.newBuilder().setLeader(leader.get().withBothPorts())).build());
-            answer.onCompleted();
+            observer.onCompleted();
         }
         return new DiscardingObserver<>();
     }
 
-    private AssignStreamHandler streamAssign(StreamObserver<AssignResponse> answer) {
-        return new AssignStreamHandler(request -> forward.forward(SeaweedGrpc.getAssignMethod(), request, true), answer);
+    private AssignStreamHandler streamAssign(StreamObserver<AssignResponse> observer) {
+        return new AssignStreamHandler(request -> forwarder.forward(SeaweedGrpc.getAssignMethod(), request, true), observer);
     }
 
     private static StatusRuntimeException notLeader() {

@@ -43,8 +43,8 @@ public final class GrpcResponses {
      *
      * @throws StatusRuntimeException if it is not
      */
-    void checkLeads() {
-        if (!leadership.leads()) throw NotLeader.status().asRuntimeException();
+    void checkLeader() {
+        if (!leadership.isLeader()) throw NotLeader.status().asRuntimeException();
     }
 
     /**
@@ -56,15 +56,15 @@ public final class GrpcResponses {
         return switch (outcome) {
             case AssignOutcome.Assigned(var first, var count, var locations) -> {
                 String fid = first.toString();
-                AssignResponse.Builder answer = AssignResponse.newBuilder()
+                AssignResponse.Builder response = AssignResponse.newBuilder()
                         .setFid(fid).setCount(count).setAuth(writeTokens.sign(fid, count)).setLocation(location(locations.getFirst()));
-                for (NodeLocation location : locations.subList(1, locations.size())) answer.addReplicas(location(location));
-                yield answer.build();
+                for (NodeLocation location : locations.subList(1, locations.size())) response.addReplicas(location(location));
+                yield response.build();
             }
             case AssignOutcome.RetryLater(var reason, var _) -> throw status(Status.RESOURCE_EXHAUSTED, reason);
             case AssignOutcome.NotLeading() -> throw NotLeader.status().asRuntimeException();
             case AssignOutcome.UnknownDataCenter(var reason) -> throw status(Status.UNKNOWN, reason);
-            case AssignOutcome.Refused(var reason, boolean noServers) -> throw (noServers ? ErrorCode.CLUSTER_UNAVAILABLE : ErrorCode.NO_SPACE)
+            case AssignOutcome.Rejected(var reason, boolean noServers) -> throw (noServers ? ErrorCode.CLUSTER_UNAVAILABLE : ErrorCode.NO_SPACE)
                     .asRuntimeException(Status.UNKNOWN.withDescription(reason));
         };
     }

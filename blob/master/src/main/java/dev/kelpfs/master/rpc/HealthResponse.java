@@ -40,7 +40,7 @@ public final class HealthResponse {
      */
     public static ClusterHealth of(
             LeadershipStatus leadership, Optional<LiveTopology> topology, List<KnownNames> filers, List<AutomaticRepair> repairs,
-            RepairInstructions told, String waitsFor) {
+            RepairInstructions overrides, String waitsFor) {
         ClusterHealth.Builder health = ClusterHealth.newBuilder()
                 .setSelf(leadership.address().withBothPorts())
                 .setLeads(topology.isPresent())
@@ -48,7 +48,7 @@ public final class HealthResponse {
                 .setFailure(leadership.failure())
                 .addAllFilers(filers)
                 .addAllRepairs(repairs)
-                .setRepairInstructions(told)
+                .setRepairInstructions(overrides)
                 .setVersion(KelpVersion.full());
         topology.ifPresent(servers -> addDetails(leadership, servers, health));
         return health.build();
@@ -83,7 +83,7 @@ public final class HealthResponse {
     }
 
     private static MasterHealth master(MemberProgress master) {
-        MasterPulse pulse = switch (master.pulse()) {
+        MasterPulse pulse = switch (master.contact()) {
             case LEADS -> MasterPulse.PULSE_LEADS;
             case OK -> MasterPulse.PULSE_OK;
             case LATE -> MasterPulse.PULSE_LATE;

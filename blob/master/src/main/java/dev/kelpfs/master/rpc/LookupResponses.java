@@ -24,9 +24,9 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
      * @throws StatusRuntimeException if a volume is unknown here but may be known to another master
      */
     LookupVolumeResponse of(LookupVolumeRequest request) {
-        LookupVolumeResponse.Builder answer = LookupVolumeResponse.newBuilder();
-        request.getVolumeOrFileIdsList().forEach(id -> answer.addVolumeIdLocations(locations(id, request.getCollection())));
-        return answer.build();
+        LookupVolumeResponse.Builder response = LookupVolumeResponse.newBuilder();
+        request.getVolumeOrFileIdsList().forEach(id -> response.addVolumeIdLocations(locations(id, request.getCollection())));
+        return response.build();
     }
 
     /** Returns the requested volume ids, skipping invalid ones. */
@@ -60,11 +60,11 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
             return entry.setError("Unknown volume id " + volume).build();
         }
         switch (locations.apply(id, collection)) {
-            case Found.Available(var where) -> {
-                where.locations().forEach(location -> entry.addLocations(GrpcResponses.location(location)));
-                if (comma >= 0) entry.setAuth(writeTokens.signWritten(volumeOrFileId));
+            case Found.Available(var located) -> {
+                located.locations().forEach(location -> entry.addLocations(GrpcResponses.location(location)));
+                if (comma >= 0) entry.setAuth(writeTokens.signVerbatim(volumeOrFileId));
             }
-            case Found.Unavailable away -> entry.setError(away.reason());
+            case Found.Unavailable unavailable -> entry.setError(unavailable.reason());
             case Found.NotFound() -> entry.setError("volume id " + volume + " not found");
             case Found.Unknown(var reason) ->
                     throw NotLeader.status(reason).asRuntimeException();

@@ -40,14 +40,14 @@ import java.util.stream.Collectors;
  * Thread-safe.
  */
 public final class MasterFollowerService implements BindableService {
-    private static final int SETTINGS_SECONDS = 5;
+    private static final int CONFIGURATION_TIMEOUT_SECONDS = 5;
 
     private final FollowerVolumeMap volumes;
     private final TokenKey writeTokens;
     private final RpcChannels channels;
     private final InstantSource clock;
-    private final Executor waiters;
-    private final LookupResponses known;
+    private final Executor blockingExecutor;
+    private final LookupResponses cachedLookups;
 
     /**
      * Creates the service.
@@ -55,13 +55,13 @@ public final class MasterFollowerService implements BindableService {
      * @param blockingExecutor runs calls that wait for a master
      */
     public MasterFollowerService(
-            FollowerVolumeMap volumes, TokenKey writeTokens, RpcChannels channels, InstantSource clock, Executor waiters) {
+            FollowerVolumeMap volumes, TokenKey writeTokens, RpcChannels channels, InstantSource clock, Executor blockingExecutor) {
         this.volumes = volumes;
         this.writeTokens = writeTokens;
         this.channels = channels;
         this.clock = clock;
-        this.waiters = waiters;
-        this.known = new LookupResponses((volume, collection) -> volumes.find(volume), writeTokens);
+        this.blockingExecutor = blockingExecutor;
+        this.cachedLookups = new LookupResponses((volume, collection) -> volumes.find(volume), writeTokens);
     }
 
     @Override
@@ -78,32 +78,32 @@ public final class MasterFollowerService implements BindableService {
                         SeaweedGrpc.getKeepConnectedMethod(), ServerCalls.asyncBidiStreamingCall(this::sendLeader));
                 case "SendHeartbeat" -> service.addMethod(
                         SeaweedGrpc.getSendHeartbeatMethod(), ServerCalls.asyncBidiStreamingCall(this::redirectToLeader));
-                default -> addRefused(service, method);
+                default -> addRejected(service, method);
             }
         }
         return service.build();
     }
 
-    private <Q, A> void addRefused(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
+    private <Q, A> void addRejected(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
         service.addMethod(method, method.getType() == MethodDescriptor.MethodType.UNARY
-                ? ServerCalls.asyncUnaryCall((request, answer) -> answer.onError(notServed()))
-                : ServerCalls.asyncBidiStreamingCall(answer -> {
-                    answer.onError(notServed());
+                ? ServerCalls.asyncUnaryCall((request, response) -> response.onError(notServed()))
+                : ServerCalls.asyncBidiStreamingCall(response -> {
+                    response.onError(notServed());
                     return new DiscardingObserver<>();
                 }));
     }
 
-    private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> answer) {
+    private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> response) {
         Set<VolumeId> unknown = LookupResponses.requestedVolumes(request).stream()
                 .filter(volume -> !(volumes.find(volume) instanceof Found.Available)).collect(Collectors.toSet());
         if (unknown.isEmpty()) {
-            respond(answer, () -> known.of(request));
+            respond(response, () -> cachedLookups.of(request));
             return;
         }
-        waiters.execute(() -> respond(answer, () -> {
-            Function<VolumeId, Found> asked = volumes.ask(unknown);
+        blockingExecutor.execute(() -> respond(response, () -> {
+            Function<VolumeId, Found> query = volumes.lookUp(unknown);
             return new LookupResponses(
-                    (volume, collection) -> unknown.contains(volume) ? asked.apply(volume) : volumes.find(volume), writeTokens)
+                    (volume, collection) -> unknown.contains(volume) ? query.apply(volume) : volumes.find(volume), writeTokens)
                     .of(request);
         }));
     }
@@ -114,52 +114,52 @@ public final class MasterFollowerService implements BindableService {
         A respond();
     }
 
-    private static <A> void respond(StreamObserver<A> observer, Request<A> asked) {
-        A answer;
+    private static <A> void respond(StreamObserver<A> observer, Request<A> query) {
+        A response;
         try {
-            answer = asked.respond();
+            response = query.respond();
         } catch (RuntimeException failed) {
             observer.onError(GrpcResponses.failure(failed));
             return;
         }
-        observer.onNext(answer);
+        observer.onNext(response);
         observer.onCompleted();
     }
 
-    private void ping(PingRequest request, StreamObserver<PingResponse> answer) {
+    private void ping(PingRequest request, StreamObserver<PingResponse> response) {
         if (!request.getTarget().isEmpty()) {
-            answer.onError(notServed());
+            response.onError(notServed());
             return;
         }
         long nanos = EpochNanos.now(clock);
-        respond(answer, () -> PingResponse.newBuilder().setStartTimeNs(nanos).setStopTimeNs(nanos).build());
+        respond(response, () -> PingResponse.newBuilder().setStartTimeNs(nanos).setStopTimeNs(nanos).build());
     }
 
     /** Forwards the request to the leader; the response includes the leader's address. */
-    private void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> answer) {
+    private void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
         Optional<ServerAddress> leader = volumes.leader();
-        if (leader.isEmpty()) answer.onError(notServed());
+        if (leader.isEmpty()) response.onError(notServed());
         else {
-            waiters.execute(() -> respond(answer, () -> SeaweedGrpc.newBlockingStub(channels.to(leader.get()))
-                    .withDeadlineAfter(SETTINGS_SECONDS, TimeUnit.SECONDS).getMasterConfiguration(request)));
+            blockingExecutor.execute(() -> respond(response, () -> SeaweedGrpc.newBlockingStub(channels.to(leader.get()))
+                    .withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS).getMasterConfiguration(request)));
         }
     }
 
-    private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> answer) {
-        return name(answer, leader -> HeartbeatResponse.newBuilder().setLeader(leader).build());
+    private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> response) {
+        return redirect(response, leader -> HeartbeatResponse.newBuilder().setLeader(leader).build());
     }
 
-    private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> answer) {
-        return name(answer, leader -> KeepConnectedResponse.newBuilder()
+    private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> response) {
+        return redirect(response, leader -> KeepConnectedResponse.newBuilder()
                 .setVolumeLocation(VolumeLocation.newBuilder().setLeader(leader)).build());
     }
 
-    private <Q, A> StreamObserver<Q> name(StreamObserver<A> answer, Function<String, A> message) {
+    private <Q, A> StreamObserver<Q> redirect(StreamObserver<A> response, Function<String, A> message) {
         Optional<ServerAddress> leader = volumes.leader();
-        if (leader.isEmpty()) answer.onError(notServed());
+        if (leader.isEmpty()) response.onError(notServed());
         else {
-            answer.onNext(message.apply(leader.get().withBothPorts()));
-            answer.onCompleted();
+            response.onNext(message.apply(leader.get().withBothPorts()));
+            response.onCompleted();
         }
         return new DiscardingObserver<>();
     }

@@ -37,7 +37,7 @@ public final class MembershipService extends SeaweedImplBase {
 
     @Override
     public void raftListClusterServers(
-            RaftListClusterServersRequest request, StreamObserver<RaftListClusterServersResponse> answer) {
+            RaftListClusterServersRequest request, StreamObserver<RaftListClusterServersResponse> observer) {
         RaftListClusterServersResponse.Builder list = RaftListClusterServersResponse.newBuilder();
         for (ServerAddress member : members.get()) {
             list.addClusterServers(ClusterServers.newBuilder()
@@ -46,27 +46,27 @@ public final class MembershipService extends SeaweedImplBase {
                     .setSuffrage("Voter")
                     .setIsLeader(leadership.leader().filter(member::isSameServer).isPresent()));
         }
-        answer.onNext(list.build());
-        answer.onCompleted();
+        observer.onNext(list.build());
+        observer.onCompleted();
     }
 
     /** A membership change. Failures are reported to the client with their full message. */
     @FunctionalInterface
     private interface Change<A> {
-        A make() throws IOException, InterruptedException;
+        A apply() throws IOException, InterruptedException;
     }
 
     @Override
-    public void raftAddServer(RaftAddServerRequest request, StreamObserver<RaftAddServerResponse> answer) {
-        make(answer, () -> {
+    public void raftAddServer(RaftAddServerRequest request, StreamObserver<RaftAddServerResponse> observer) {
+        apply(observer, () -> {
             changes.add(member(request.getId(), request.getAddress()));
             return RaftAddServerResponse.getDefaultInstance();
         });
     }
 
     @Override
-    public void raftRemoveServer(RaftRemoveServerRequest request, StreamObserver<RaftRemoveServerResponse> answer) {
-        make(answer, () -> {
+    public void raftRemoveServer(RaftRemoveServerRequest request, StreamObserver<RaftRemoveServerResponse> observer) {
+        apply(observer, () -> {
             changes.remove(member(request.getId(), ""));
             return RaftRemoveServerResponse.getDefaultInstance();
         });
@@ -74,8 +74,8 @@ public final class MembershipService extends SeaweedImplBase {
 
     @Override
     public void raftLeadershipTransfer(
-            RaftLeadershipTransferRequest request, StreamObserver<RaftLeadershipTransferResponse> answer) {
-        make(answer, () -> {
+            RaftLeadershipTransferRequest request, StreamObserver<RaftLeadershipTransferResponse> observer) {
+        apply(observer, () -> {
             String before = leadership.leader().map(ServerAddress::withBothPorts).orElse("");
             boolean any = request.getTargetId().isEmpty() && request.getTargetAddress().isEmpty();
             ServerAddress next = any ? changes.transfer()
@@ -84,18 +84,18 @@ public final class MembershipService extends SeaweedImplBase {
         });
     }
 
-    private static <A> void make(StreamObserver<A> answer, Change<A> change) {
+    private static <A> void apply(StreamObserver<A> observer, Change<A> change) {
         try {
-            A done = change.make();
-            answer.onNext(done);
-            answer.onCompleted();
-        } catch (IOException | IllegalStateException refused) {
-            answer.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(refused.getMessage())).asRuntimeException());
-        } catch (IllegalArgumentException unreadable) {
-            answer.onError(Status.INVALID_ARGUMENT.withDescription(String.valueOf(unreadable.getMessage())).asRuntimeException());
+            A done = change.apply();
+            observer.onNext(done);
+            observer.onCompleted();
+        } catch (IOException | IllegalStateException rejected) {
+            observer.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(rejected.getMessage())).asRuntimeException());
+        } catch (IllegalArgumentException invalid) {
+            observer.onError(Status.INVALID_ARGUMENT.withDescription(String.valueOf(invalid.getMessage())).asRuntimeException());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+            observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         }
     }
 
@@ -108,8 +108,8 @@ public final class MembershipService extends SeaweedImplBase {
         if (grpcAddress.isEmpty()) return ServerAddress.parse(id);
         // Use the same number for both ports, because any port is valid for gRPC.
         ServerAddress grpc = ServerAddress.parse(grpcAddress + "." + grpcAddress.substring(grpcAddress.lastIndexOf(':') + 1));
-        if (id.isEmpty()) return new ServerAddress(grpc.host(), grpc.grpcPort() - ServerAddress.GRPC_PORT_DISTANCE, grpc.grpcPort());
-        ServerAddress named = ServerAddress.parse(id);
-        return new ServerAddress(named.host(), named.httpPort(), grpc.grpcPort());
+        if (id.isEmpty()) return new ServerAddress(grpc.host(), grpc.grpcPort() - ServerAddress.GRPC_PORT_OFFSET, grpc.grpcPort());
+        ServerAddress httpAddress = ServerAddress.parse(id);
+        return new ServerAddress(httpAddress.host(), httpAddress.httpPort(), grpc.grpcPort());
     }
 }

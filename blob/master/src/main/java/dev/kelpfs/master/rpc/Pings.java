@@ -58,21 +58,21 @@ public final class Pings {
      * @throws StatusRuntimeException if the target is unknown or does not respond
      */
     PingResponse ping(PingRequest request) {
-        PingResponse.Builder answer = PingResponse.newBuilder().setStartTimeNs(nanos());
-        if (!request.getTarget().isEmpty()) answer.setRemoteTimeNs(remoteTime(request.getTargetType(), request.getTarget()));
-        return answer.setStopTimeNs(nanos()).build();
+        PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
+        if (!request.getTarget().isEmpty()) response.setRemoteTimeNs(remoteTime(request.getTargetType(), request.getTarget()));
+        return response.setStopTimeNs(nanos()).build();
     }
 
     private long remoteTime(String type, String target) {
         try {
             return switch (type) {
-                case "volumeServer" -> VolumeServerGrpc.newBlockingStub(to(volumeServer(target), type, target))
+                case "volumeServer" -> VolumeServerGrpc.newBlockingStub(channelTo(volumeServer(target), type, target))
                         .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                         .ping(dev.kelpfs.wire.volume.PingRequest.getDefaultInstance()).getStartTimeNs();
-                case "filer" -> SeaweedFilerGrpc.newBlockingStub(to(member(type, target), type, target))
+                case "filer" -> SeaweedFilerGrpc.newBlockingStub(channelTo(member(type, target), type, target))
                         .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                         .ping(dev.kelpfs.wire.filer.PingRequest.getDefaultInstance()).getStartTimeNs();
-                case "master" -> SeaweedGrpc.newBlockingStub(to(master(target), type, target))
+                case "master" -> SeaweedGrpc.newBlockingStub(channelTo(master(target), type, target))
                         .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                         .ping(PingRequest.getDefaultInstance()).getStartTimeNs();
                 // These servers have no ping RPC, so being registered is enough.
@@ -89,19 +89,19 @@ public final class Pings {
         }
     }
 
-    private ManagedChannel to(Optional<ServerAddress> address, String type, String target) {
+    private ManagedChannel channelTo(Optional<ServerAddress> address, String type, String target) {
         return channels.to(address.orElseThrow(() -> unknown(type, target)));
     }
 
     private Optional<ServerAddress> volumeServer(String target) {
         return topology.locations().stream().map(VolumeServerCalls::address)
-                .filter(known -> names(known, target)).findAny();
+                .filter(known -> matches(known, target)).findAny();
     }
 
     private Optional<ServerAddress> master(String target) {
-        return masters.get().stream().filter(known -> names(known, target)).findAny()
-                .or(() -> leadership.leader().filter(known -> names(known, target)))
-                .or(() -> Optional.of(leadership.address()).filter(known -> names(known, target)));
+        return masters.get().stream().filter(known -> matches(known, target)).findAny()
+                .or(() -> leadership.leader().filter(known -> matches(known, target)))
+                .or(() -> Optional.of(leadership.address()).filter(known -> matches(known, target)));
     }
 
     private Optional<ServerAddress> member(String type, String target) {
@@ -109,14 +109,14 @@ public final class Pings {
     }
 
     /** Returns whether the target refers to this server, comparing HTTP addresses. */
-    private static boolean names(ServerAddress known, String target) {
+    private static boolean matches(ServerAddress known, String target) {
         return parsed(target).filter(wanted -> wanted.http().equals(known.http())).isPresent();
     }
 
     private static Optional<ServerAddress> parsed(String address) {
         try {
             return Optional.of(ServerAddress.parse(address));
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

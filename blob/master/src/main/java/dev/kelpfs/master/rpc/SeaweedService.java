@@ -76,7 +76,7 @@ public final class SeaweedService extends SeaweedImplBase {
      */
     public static final Set<String> HEAVY = Set.of("master_pb.Seaweed/SendHeartbeat");
 
-    private static final int GROW_SECONDS = 60;
+    private static final int GROW_TIMEOUT_SECONDS = 60;
 
     private final Parts parts;
 
@@ -89,172 +89,172 @@ public final class SeaweedService extends SeaweedImplBase {
     public record Parts(
             Assigner assigner, AssignParameters.Defaults defaults, VolumeGrower grower, GrpcResponses responses,
             HeartbeatStreams heartbeats, LocationSubscriptions watchers, TopologyListings listings, AdminOperations administration,
-            Pings pings, GetMasterConfigurationResponse configuration, Executor waiters) {}
+            Pings pings, GetMasterConfigurationResponse configuration, Executor blockingExecutor) {}
 
     public SeaweedService(Parts parts) {
         this.parts = parts;
     }
 
     @Override
-    public StreamObserver<Heartbeat> sendHeartbeat(StreamObserver<HeartbeatResponse> answers) {
-        return parts.heartbeats.open(answers);
+    public StreamObserver<Heartbeat> sendHeartbeat(StreamObserver<HeartbeatResponse> observer) {
+        return parts.heartbeats.open(observer);
     }
 
     @Override
-    public StreamObserver<KeepConnectedRequest> keepConnected(StreamObserver<KeepConnectedResponse> answers) {
-        return parts.watchers.open((ServerCallStreamObserver<KeepConnectedResponse>) answers);
+    public StreamObserver<KeepConnectedRequest> keepConnected(StreamObserver<KeepConnectedResponse> observer) {
+        return parts.watchers.open((ServerCallStreamObserver<KeepConnectedResponse>) observer);
     }
 
     @Override
-    public void assign(AssignRequest request, StreamObserver<AssignResponse> answer) {
+    public void assign(AssignRequest request, StreamObserver<AssignResponse> observer) {
         AssignOptions options;
         try {
-            parts.responses.checkLeads();
-            options = form(request).read(parts.defaults);
-        } catch (RuntimeException refused) {
-            answer.onError(GrpcResponses.failure(refused));
+            parts.responses.checkLeader();
+            options = parameters(request).read(parts.defaults);
+        } catch (RuntimeException rejected) {
+            observer.onError(GrpcResponses.failure(rejected));
             return;
         }
         Optional<AssignOutcome.Assigned> now = parts.assigner.assignNow(options);
-        if (now.isPresent()) respond(answer, parts.responses.assigned(now.get()));
-        else parts.waiters.execute(Context.current().wrap(() -> assignWaiting(options, answer)));
+        if (now.isPresent()) respond(observer, parts.responses.assigned(now.get()));
+        else parts.blockingExecutor.execute(Context.current().wrap(() -> assignBlocking(options, observer)));
     }
 
-    private void assignWaiting(AssignOptions options, StreamObserver<AssignResponse> answer) {
+    private void assignBlocking(AssignOptions options, StreamObserver<AssignResponse> observer) {
         try {
-            respond(answer, parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled)));
+            respond(observer, parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled)));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            answer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+            observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         } catch (RuntimeException failed) {
-            answer.onError(GrpcResponses.failure(failed));
+            observer.onError(GrpcResponses.failure(failed));
         }
     }
 
     @Override
-    public StreamObserver<AssignRequest> streamAssign(StreamObserver<AssignResponse> answers) {
+    public StreamObserver<AssignRequest> streamAssign(StreamObserver<AssignResponse> observer) {
         return new AssignStreamHandler(request -> {
-            parts.responses.checkLeads();
-            return parts.responses.assigned(parts.assigner.assign(form(request).read(parts.defaults), Context.current()::isCancelled));
-        }, answers);
+            parts.responses.checkLeader();
+            return parts.responses.assigned(parts.assigner.assign(parameters(request).read(parts.defaults), Context.current()::isCancelled));
+        }, observer);
     }
 
     @Override
-    public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> answer) {
+    public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
         try {
-            respond(answer, parts.responses.locations(request));
-        } catch (StatusRuntimeException unsure) {
-            answer.onError(unsure);
+            respond(observer, parts.responses.locations(request));
+        } catch (StatusRuntimeException notAuthoritative) {
+            observer.onError(notAuthoritative);
         }
     }
 
     @Override
-    public void lookupEcVolume(LookupEcVolumeRequest request, StreamObserver<LookupEcVolumeResponse> answer) {
-        onLeader(answer, () -> parts.listings.ecVolume(request.getVolumeId()));
+    public void lookupEcVolume(LookupEcVolumeRequest request, StreamObserver<LookupEcVolumeResponse> observer) {
+        onLeader(observer, () -> parts.listings.ecVolume(request.getVolumeId()));
     }
 
     @Override
-    public void volumeGrow(VolumeGrowRequest request, StreamObserver<VolumeGrowResponse> answer) {
-        onLeader(answer, () -> {
-            GrowthRequest growth = form(request).readGrowth(parts.defaults);
-            Growth.Result result = parts.grower.grow(growth).await(GROW_SECONDS);
+    public void volumeGrow(VolumeGrowRequest request, StreamObserver<VolumeGrowResponse> observer) {
+        onLeader(observer, () -> {
+            GrowthRequest growth = parameters(request).readGrowth(parts.defaults);
+            Growth.Result result = parts.grower.grow(growth).await(GROW_TIMEOUT_SECONDS);
             parts.responses.checkGrown(result);
             return VolumeGrowResponse.getDefaultInstance();
         });
     }
 
     @Override
-    public void volumeList(VolumeListRequest request, StreamObserver<VolumeListResponse> answer) {
-        onLeader(answer, () -> parts.listings.volumes(request));
+    public void volumeList(VolumeListRequest request, StreamObserver<VolumeListResponse> observer) {
+        onLeader(observer, () -> parts.listings.volumes(request));
     }
 
     @Override
-    public void volumeListStream(VolumeListRequest request, StreamObserver<VolumeListStreamResponse> answers) {
+    public void volumeListStream(VolumeListRequest request, StreamObserver<VolumeListStreamResponse> observer) {
         try {
-            parts.responses.checkLeads();
-            parts.listings.volumePieces(request).forEach(answers::onNext);
-            answers.onCompleted();
+            parts.responses.checkLeader();
+            parts.listings.volumePieces(request).forEach(observer::onNext);
+            observer.onCompleted();
         } catch (RuntimeException failed) {
-            answers.onError(GrpcResponses.failure(failed));
+            observer.onError(GrpcResponses.failure(failed));
         }
     }
 
     @Override
-    public void statistics(StatisticsRequest request, StreamObserver<StatisticsResponse> answer) {
-        onLeader(answer, () -> parts.listings.statistics(request));
+    public void statistics(StatisticsRequest request, StreamObserver<StatisticsResponse> observer) {
+        onLeader(observer, () -> parts.listings.statistics(request));
     }
 
     @Override
-    public void collectionList(CollectionListRequest request, StreamObserver<CollectionListResponse> answer) {
-        onLeader(answer, () -> parts.listings.collections(request));
+    public void collectionList(CollectionListRequest request, StreamObserver<CollectionListResponse> observer) {
+        onLeader(observer, () -> parts.listings.collections(request));
     }
 
     @Override
-    public void collectionStatistics(CollectionStatisticsRequest request, StreamObserver<CollectionStatisticsResponse> answer) {
-        onLeader(answer, () -> parts.listings.collectionStatistics());
+    public void collectionStatistics(CollectionStatisticsRequest request, StreamObserver<CollectionStatisticsResponse> observer) {
+        onLeader(observer, () -> parts.listings.collectionStatistics());
     }
 
     @Override
-    public void collectionDelete(CollectionDeleteRequest request, StreamObserver<CollectionDeleteResponse> answer) {
-        onLeader(answer, () -> parts.administration.deleteCollection(request));
+    public void collectionDelete(CollectionDeleteRequest request, StreamObserver<CollectionDeleteResponse> observer) {
+        onLeader(observer, () -> parts.administration.deleteCollection(request));
     }
 
     @Override
-    public void vacuumVolume(VacuumVolumeRequest request, StreamObserver<VacuumVolumeResponse> answer) {
-        onLeader(answer, () -> parts.administration.vacuum(request));
+    public void vacuumVolume(VacuumVolumeRequest request, StreamObserver<VacuumVolumeResponse> observer) {
+        onLeader(observer, () -> parts.administration.vacuum(request));
     }
 
     @Override
-    public void disableVacuum(DisableVacuumRequest request, StreamObserver<DisableVacuumResponse> answer) {
-        respond(answer, parts.administration.disableVacuum(request));
+    public void disableVacuum(DisableVacuumRequest request, StreamObserver<DisableVacuumResponse> observer) {
+        respond(observer, parts.administration.disableVacuum(request));
     }
 
     @Override
-    public void enableVacuum(EnableVacuumRequest request, StreamObserver<EnableVacuumResponse> answer) {
-        respond(answer, parts.administration.enableVacuum(request));
+    public void enableVacuum(EnableVacuumRequest request, StreamObserver<EnableVacuumResponse> observer) {
+        respond(observer, parts.administration.enableVacuum(request));
     }
 
     @Override
-    public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> answer) {
-        onLeader(answer, () -> parts.administration.markReadOnly(request));
+    public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> observer) {
+        onLeader(observer, () -> parts.administration.markReadOnly(request));
     }
 
     @Override
-    public void leaseAdminToken(LeaseAdminTokenRequest request, StreamObserver<LeaseAdminTokenResponse> answer) {
-        onLeader(answer, () -> parts.administration.lease(request));
+    public void leaseAdminToken(LeaseAdminTokenRequest request, StreamObserver<LeaseAdminTokenResponse> observer) {
+        onLeader(observer, () -> parts.administration.lease(request));
     }
 
     @Override
-    public void releaseAdminToken(ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> answer) {
-        onLeader(answer, () -> parts.administration.release(request));
+    public void releaseAdminToken(ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> observer) {
+        onLeader(observer, () -> parts.administration.release(request));
     }
 
     @Override
-    public void getAdminLockStatus(GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> answer) {
-        onLeader(answer, () -> parts.administration.lockStatus(request));
+    public void getAdminLockStatus(GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> observer) {
+        onLeader(observer, () -> parts.administration.lockStatus(request));
     }
 
     @Override
     public void getMasterConfiguration(
-            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> answer) {
+            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
         String leader = parts.responses.leadership().leader().map(ServerAddress::withBothPorts).orElse("");
-        respond(answer, parts.configuration.toBuilder().setLeader(leader).build());
+        respond(observer, parts.configuration.toBuilder().setLeader(leader).build());
     }
 
     @Override
-    public void listClusterNodes(ListClusterNodesRequest request, StreamObserver<ListClusterNodesResponse> answer) {
-        respond(answer, ListClusterNodesResponse.newBuilder()
+    public void listClusterNodes(ListClusterNodesRequest request, StreamObserver<ListClusterNodesResponse> observer) {
+        respond(observer, ListClusterNodesResponse.newBuilder()
                 .addAllClusterNodes(parts.watchers.members().list(
                         request.getClientType(), request.getFilerGroup(), request.getLimit()))
                 .build());
     }
 
     @Override
-    public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
+    public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
         try {
-            respond(answer, parts.pings.ping(request));
+            respond(observer, parts.pings.ping(request));
         } catch (RuntimeException failed) {
-            answer.onError(GrpcResponses.failure(failed));
+            observer.onError(GrpcResponses.failure(failed));
         }
     }
 
@@ -265,31 +265,31 @@ public final class SeaweedService extends SeaweedImplBase {
     }
 
     /** Serves a call if this master is the leader and rejects it otherwise. */
-    private <A> void onLeader(StreamObserver<A> to, Work<A> work) {
+    private <A> void onLeader(StreamObserver<A> observer, Work<A> work) {
         try {
-            parts.responses.checkLeads();
-            respond(to, work.respond());
+            parts.responses.checkLeader();
+            respond(observer, work.respond());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            to.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+            observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
         } catch (RuntimeException failed) {
-            to.onError(GrpcResponses.failure(failed));
+            observer.onError(GrpcResponses.failure(failed));
         }
     }
 
-    private static <A> void respond(StreamObserver<A> to, A message) {
-        to.onNext(message);
-        to.onCompleted();
+    private static <A> void respond(StreamObserver<A> observer, A message) {
+        observer.onNext(message);
+        observer.onCompleted();
     }
 
-    private static AssignParameters form(AssignRequest request) {
+    private static AssignParameters parameters(AssignRequest request) {
         return new AssignParameters(
                 request.getCount(), request.getCollection(), request.getReplication(), request.getTtl(), request.getDiskType(),
                 request.getDataCenter(), request.getRack(), request.getDataNode(), Math.max(0, request.getExpectedDataSize()),
                 Math.max(0, request.getWritableVolumeCount()), OptionalLong.empty(), request.getMemoryMapMaxSizeMb());
     }
 
-    private static AssignParameters form(VolumeGrowRequest request) {
+    private static AssignParameters parameters(VolumeGrowRequest request) {
         return new AssignParameters(
                 1, request.getCollection(), request.getReplication(), request.getTtl(), request.getDiskType(),
                 request.getDataCenter(), request.getRack(), request.getDataNode(), 0, request.getWritableVolumeCount(),

@@ -46,7 +46,7 @@ public final class TopologyListings {
     /** Exclusive upper bound for shard ids. */
     private static final int MAX_SHARDS = 32;
     /** Maximum number of volumes per message in a streamed listing. */
-    private static final int BATCH = 10_000;
+    private static final int BATCH_SIZE = 10_000;
     /** A filter that matches nothing, because no collection can have this name. */
     private static final VolumeFilter NO_VOLUMES = new VolumeFilter("/", false, 0);
 
@@ -94,9 +94,9 @@ public final class TopologyListings {
             topology.ecUsage().forEach(volume -> names.add(volume.collection()));
             names.addAll(absentEcCollections.get());
         }
-        CollectionListResponse.Builder answer = CollectionListResponse.newBuilder();
-        names.forEach(name -> answer.addCollections(Collection.newBuilder().setName(name)));
-        return answer.build();
+        CollectionListResponse.Builder response = CollectionListResponse.newBuilder();
+        names.forEach(name -> response.addCollections(Collection.newBuilder().setName(name)));
+        return response.build();
     }
 
     CollectionStatisticsResponse collectionStatistics() {
@@ -104,11 +104,11 @@ public final class TopologyListings {
         for (CollectionSummary collection : topology.collections(name -> true)) {
             CollectionStatistics.Builder sum = sum(sums, collection.collection());
             for (CollectionSummary.Usage usage : collection.layouts()) {
-                sum.setFileCount(sum.getFileCount() + usage.oneCopyFiles())
-                        .setDeleteCount(sum.getDeleteCount() + usage.oneCopyDeletedFiles())
-                        .setDeletedByteCount(sum.getDeletedByteCount() + usage.oneCopyDeletedBytes())
-                        .setSize(sum.getSize() + usage.oneCopyBytes())
-                        .setPhysicalSize(sum.getPhysicalSize() + usage.allCopiesBytes())
+                sum.setFileCount(sum.getFileCount() + usage.logicalFiles())
+                        .setDeleteCount(sum.getDeleteCount() + usage.logicalDeletedFiles())
+                        .setDeletedByteCount(sum.getDeletedByteCount() + usage.logicalDeletedBytes())
+                        .setSize(sum.getSize() + usage.logicalBytes())
+                        .setPhysicalSize(sum.getPhysicalSize() + usage.physicalBytes())
                         .setVolumeCount(sum.getVolumeCount() + usage.volumes());
             }
         }
@@ -120,9 +120,9 @@ public final class TopologyListings {
                     .setPhysicalSize(sum.getPhysicalSize() + volume.allBytes())
                     .setVolumeCount(sum.getVolumeCount() + 1);
         }
-        CollectionStatisticsResponse.Builder answer = CollectionStatisticsResponse.newBuilder();
-        sums.values().forEach(answer::addCollections);
-        return answer.build();
+        CollectionStatisticsResponse.Builder response = CollectionStatisticsResponse.newBuilder();
+        sums.values().forEach(response::addCollections);
+        return response.build();
     }
 
     private static CollectionStatistics.Builder sum(SortedMap<String, CollectionStatistics.Builder> sums, String collection) {
@@ -135,14 +135,14 @@ public final class TopologyListings {
                 request.getReplication().isEmpty() ? defaultReplication : ReplicaPlacement.parse(request.getReplication());
         long slots = topology.describe(NO_VOLUMES).getDiskInfosMap().values().stream().mapToLong(DiskInfo::getMaxVolumeCount).sum();
         long total = slots * sizeLimitBytes;
-        Held all = held(name -> true);
-        Held selected = request.getCollection().isEmpty() ? all : held(request.getCollection()::equals);
+        UsageTotals all = usageTotals(name -> true);
+        UsageTotals selected = request.getCollection().isEmpty() ? all : usageTotals(request.getCollection()::equals);
         return StatisticsResponse.newBuilder()
                 .setTotalSize(total)
                 .setUsedSize(selected.bytes)
                 .setFileCount(selected.files)
                 .setLogicalUsedSize(selected.logicalBytes)
-                .setLogicalTotalSize(selected.logicalBytes + Math.max(0, total - all.bytes) / replication.copies())
+                .setLogicalTotalSize(selected.logicalBytes + Math.max(0, total - all.bytes) / replication.replicaCount())
                 .build();
     }
 
@@ -150,19 +150,19 @@ public final class TopologyListings {
      * Collection sizes, excluding deleted files. {@code bytes} counts all replicas and shards; {@code logicalBytes}
      * counts each volume once.
      */
-    private record Held(long bytes, long files, long logicalBytes) {}
+    private record UsageTotals(long bytes, long files, long logicalBytes) {}
 
-    private Held held(Predicate<String> selected) {
+    private UsageTotals usageTotals(Predicate<String> selected) {
         List<CollectionSummary.Usage> normal =
                 topology.collections(selected).stream().flatMap(summary -> summary.layouts().stream()).toList();
-        List<EcUsage> coded = topology.ecUsage().stream().filter(volume -> selected.test(volume.collection())).toList();
-        return new Held(
-                normal.stream().mapToLong(CollectionSummary.Usage::allCopiesLiveBytes).sum()
-                        + coded.stream().mapToLong(EcUsage::allBytes).sum(),
-                normal.stream().mapToLong(CollectionSummary.Usage::allCopiesLiveFiles).sum()
-                        + coded.stream().mapToLong(volume -> Math.max(0, volume.files() - volume.deletedFiles())).sum(),
-                normal.stream().mapToLong(usage -> usage.oneCopyBytes() - usage.oneCopyDeletedBytes()).sum()
-                        + coded.stream().mapToLong(EcUsage::dataBytes).sum());
+        List<EcUsage> ecVolumes = topology.ecUsage().stream().filter(volume -> selected.test(volume.collection())).toList();
+        return new UsageTotals(
+                normal.stream().mapToLong(CollectionSummary.Usage::physicalLiveBytes).sum()
+                        + ecVolumes.stream().mapToLong(EcUsage::allBytes).sum(),
+                normal.stream().mapToLong(CollectionSummary.Usage::physicalLiveFiles).sum()
+                        + ecVolumes.stream().mapToLong(volume -> Math.max(0, volume.files() - volume.deletedFiles())).sum(),
+                normal.stream().mapToLong(usage -> usage.logicalBytes() - usage.logicalDeletedBytes()).sum()
+                        + ecVolumes.stream().mapToLong(EcUsage::dataBytes).sum());
     }
 
     /**
@@ -175,13 +175,13 @@ public final class TopologyListings {
         VolumeId volume = new VolumeId(volumeId);
         Map<Integer, List<NodeLocation>> locations = volumeId == 0 ? Map.of() : topology.ecShards(volume);
         if (locations.isEmpty()) throw shardsError(volume);
-        LookupEcVolumeResponse.Builder answer = LookupEcVolumeResponse.newBuilder().setVolumeId(volumeId);
+        LookupEcVolumeResponse.Builder response = LookupEcVolumeResponse.newBuilder().setVolumeId(volumeId);
         for (int shard = 0; shard < MAX_SHARDS; shard++) {
             EcShardIdLocation.Builder entry = EcShardIdLocation.newBuilder().setShardId(shard);
             locations.getOrDefault(shard, List.of()).forEach(location -> entry.addLocations(GrpcResponses.location(location)));
-            answer.addShardIdLocations(entry);
+            response.addShardIdLocations(entry);
         }
-        return answer.build();
+        return response.build();
     }
 
     private StatusRuntimeException shardsError(VolumeId volume) {
@@ -203,10 +203,10 @@ public final class TopologyListings {
                     for (String type : List.copyOf(node.getDiskInfosMap().keySet())) {
                         DiskInfo disk = node.getDiskInfosOrThrow(type);
                         node.putDiskInfos(type, disk.toBuilder().clearVolumeInfos().clearEcShardInfos().build());
-                        VolumeListStreamResponse.Builder where = VolumeListStreamResponse.newBuilder()
+                        VolumeListStreamResponse.Builder template = VolumeListStreamResponse.newBuilder()
                                 .setDataCenter(center.getId()).setRack(rack.getId()).setDataNode(node.getId()).setDiskType(type);
-                        batches(disk.getVolumeInfosList()).forEach(batch -> pieces.add(where.clone().addAllVolumeInfos(batch).build()));
-                        batches(disk.getEcShardInfosList()).forEach(batch -> pieces.add(where.clone().addAllEcShardInfos(batch).build()));
+                        batches(disk.getVolumeInfosList()).forEach(batch -> pieces.add(template.clone().addAllVolumeInfos(batch).build()));
+                        batches(disk.getEcShardInfosList()).forEach(batch -> pieces.add(template.clone().addAllEcShardInfos(batch).build()));
                     }
                 }
             }
@@ -217,7 +217,7 @@ public final class TopologyListings {
 
     private static <T> List<List<T>> batches(List<T> all) {
         List<List<T>> batches = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += BATCH) batches.add(all.subList(from, Math.min(all.size(), from + BATCH)));
+        for (int from = 0; from < all.size(); from += BATCH_SIZE) batches.add(all.subList(from, Math.min(all.size(), from + BATCH_SIZE)));
         return batches;
     }
 }

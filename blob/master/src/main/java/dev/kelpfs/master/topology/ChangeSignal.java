@@ -28,10 +28,10 @@ public final class ChangeSignal {
 
     /** Waits up to {@code nanos} nanoseconds for the version to differ from {@code seenVersion}. */
     public void await(long seenVersion, long nanos) throws InterruptedException {
-        long left = nanos;
+        long remainingNanos = nanos;
         lock.lock();
         try {
-            while (version == seenVersion && left > 0) left = advanced.awaitNanos(left);
+            while (version == seenVersion && remainingNanos > 0) remainingNanos = advanced.awaitNanos(remainingNanos);
         } finally {
             lock.unlock();
         }

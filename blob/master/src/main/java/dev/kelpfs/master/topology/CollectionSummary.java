@@ -20,8 +20,8 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
      * @param replicas total number of replicas across all volumes
      */
     public record Usage(
-            LayoutKey key, long volumes, long replicas, long oneCopyBytes, long allCopiesBytes, long oneCopyFiles,
-            long oneCopyDeletedFiles, long oneCopyDeletedBytes, long allCopiesLiveBytes, long allCopiesLiveFiles) {}
+            LayoutKey key, long volumes, long replicas, long logicalBytes, long physicalBytes, long logicalFiles,
+            long logicalDeletedFiles, long logicalDeletedBytes, long physicalLiveBytes, long physicalLiveFiles) {}
 
     public CollectionSummary {
         layouts = List.copyOf(layouts);
@@ -38,7 +38,7 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
 
     private static Usage usage(Layout layout) {
         long replicas = 0;
-        long oneCopyBytes = 0;
+        long logicalBytes = 0;
         long allBytes = 0;
         long files = 0;
         long deletedFiles = 0;
@@ -54,12 +54,12 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
                 liveBytes += Math.max(0, replica.bytes - replica.deletedBytes);
                 liveFiles += replica.liveFiles();
             }
-            oneCopyBytes += largest.bytes;
+            logicalBytes += largest.bytes;
             files += largest.files();
             deletedFiles += largest.deletedFiles;
             deletedBytes += Math.min(largest.deletedBytes, largest.bytes);
         }
-        return new Usage(layout.key, layout.volumes.size(), replicas, oneCopyBytes, allBytes, files, deletedFiles, deletedBytes,
+        return new Usage(layout.key, layout.volumes.size(), replicas, logicalBytes, allBytes, files, deletedFiles, deletedBytes,
                 liveBytes, liveFiles);
     }
 }

@@ -23,5 +23,5 @@ public sealed interface HeartbeatOutcome {
     record DuplicateDirectories(List<String> ids, String otherNode) implements HeartbeatOutcome {}
 
     /** The heartbeat is invalid, and the stream must be closed. */
-    record Refused(String reason) implements HeartbeatOutcome {}
+    record Rejected(String reason) implements HeartbeatOutcome {}
 }

@@ -34,7 +34,7 @@ final class HeartbeatProcessor {
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Larger keys do not advance the key counter, because too few keys would remain above them. */
-    static final long LARGEST_COUNTED_KEY = Long.MAX_VALUE - (1L << 40);
+    static final long MAX_COUNTED_KEY = Long.MAX_VALUE - (1L << 40);
 
     private final Topology topology;
 
@@ -61,18 +61,18 @@ final class HeartbeatProcessor {
 
     private HeartbeatOutcome connect(HeartbeatSession stream, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
         if (!isFullVolumeReport(heartbeat)) {
-            return new HeartbeatOutcome.Refused("the first heartbeat on a stream must list all volumes or report that there are none");
+            return new HeartbeatOutcome.Rejected("the first heartbeat on a stream must list all volumes or report that there are none");
         }
         NodeLocation location;
         String id = heartbeat.getId().strip();
         try {
-            int grpcPort = heartbeat.getGrpcPort() == 0 ? heartbeat.getPort() + ServerAddress.GRPC_PORT_DISTANCE : heartbeat.getGrpcPort();
+            int grpcPort = heartbeat.getGrpcPort() == 0 ? heartbeat.getPort() + ServerAddress.GRPC_PORT_OFFSET : heartbeat.getGrpcPort();
             String url = new ServerAddress(heartbeat.getIp(), heartbeat.getPort(), grpcPort).http();
             if (id.isEmpty()) id = url;
             location = new NodeLocation(id, url, orDefault(heartbeat.getPublicUrl(), url), grpcPort,
                     orDefault(heartbeat.getDataCenter(), DEFAULT_DATA_CENTER), orDefault(heartbeat.getRack(), DEFAULT_RACK));
         } catch (IllegalArgumentException badAddress) {
-            return new HeartbeatOutcome.Refused("invalid address in heartbeat: " + badAddress.getMessage());
+            return new HeartbeatOutcome.Rejected("invalid address in heartbeat: " + badAddress.getMessage());
         }
         Optional<HeartbeatOutcome> duplicate = duplicate(id, location, heartbeat.getLocationUuidsList());
         if (duplicate.isPresent()) return duplicate.get();
@@ -126,7 +126,7 @@ final class HeartbeatProcessor {
      * Stops assigning files to a server that holds keys above {@link #MAX_COUNTED_KEY}. Its volumes remain readable.
      */
     private void checkFileKeys(Node node, Heartbeat heartbeat) {
-        boolean countable = heartbeat.getMaxFileKey() >= 0 && heartbeat.getMaxFileKey() <= LARGEST_COUNTED_KEY;
+        boolean countable = heartbeat.getMaxFileKey() >= 0 && heartbeat.getMaxFileKey() <= MAX_COUNTED_KEY;
         if (countable || !node.unassignableReason.isEmpty()) return;
         node.unassignableReason = "holds file key " + Long.toUnsignedString(heartbeat.getMaxFileKey()) + ", which is near or above 2^63";
         LOG.warn("Stopped assigning files to {}: {}. Find the volume and delete the file, then restart the server",
@@ -148,12 +148,12 @@ final class HeartbeatProcessor {
             // The short form carries no sizes, so keep the known ones.
             if (known == null || !known.reported || known.diskId() != added.getDiskId()) report(node, info, nowNanos, effects);
         }
-        for (VolumeShortInformationMessage gone : heartbeat.getDeletedVolumesList()) {
-            if (newIds.contains(gone.getId())) continue;
-            Replica known = node.replicas.get(gone.getId());
+        for (VolumeShortInformationMessage deleted : heartbeat.getDeletedVolumesList()) {
+            if (newIds.contains(deleted.getId())) continue;
+            Replica known = node.replicas.get(deleted.getId());
             if (known != null) topology.removeReplica(known, effects);
-            if (isUnserved(node, gone)) node.unserved.add(gone.getId());
-            else markDeleted(node, gone.getId());
+            if (isUnserved(node, deleted)) node.unserved.add(deleted.getId());
+            else markDeleted(node, deleted.getId());
             effects.registryDiffers(node.id);
         }
         for (VolumeInformationMessage changed : heartbeat.getChangedVolumesList()) report(node, changed, nowNanos, effects);
@@ -161,15 +161,15 @@ final class HeartbeatProcessor {
     }
 
     private boolean applyFullList(Node node, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
-        Set<Integer> named = new HashSet<>();
+        Set<Integer> listed = new HashSet<>();
         boolean duplicate = false;
         for (VolumeInformationMessage info : heartbeat.getVolumesList()) {
-            duplicate |= !named.add(info.getId());
+            duplicate |= !listed.add(info.getId());
             report(node, info, nowNanos, effects);
         }
         for (Replica replica : List.copyOf(node.replicas.values())) {
             boolean mayBeTooNew = !replica.reported && nowNanos - replica.createdNanos < NEW_VOLUME_GRACE_NANOS;
-            if (named.contains(replica.id()) || mayBeTooNew) continue;
+            if (listed.contains(replica.id()) || mayBeTooNew) continue;
             if (node.stream.isEstablished) topology.removeReplica(replica, effects);
             else markMissing(node, replica);
         }
@@ -230,9 +230,9 @@ final class HeartbeatProcessor {
         }, effects);
     }
 
-    private static List<VolumeEcShardInformationMessage> usable(Node node, List<VolumeEcShardInformationMessage> named) {
+    private static List<VolumeEcShardInformationMessage> usable(Node node, List<VolumeEcShardInformationMessage> listed) {
         List<VolumeEcShardInformationMessage> usable = new ArrayList<>();
-        for (VolumeEcShardInformationMessage shards : named) {
+        for (VolumeEcShardInformationMessage shards : listed) {
             try {
                 new CollectionName(shards.getCollection());
                 if (shards.getEcIndexBits() != 0) usable.add(shards);

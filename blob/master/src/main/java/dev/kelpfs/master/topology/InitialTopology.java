@@ -26,27 +26,27 @@ final class InitialTopology {
         Optional<Node> known = topology.node(registered.getId());
         if (known.isPresent() && known.get().liveness == NodeLiveness.CONFIRMED) return;
         if (known.isPresent() && known.get().registration().equals(registered)) {
-            change(topology, known.get(), replicas, shards, effects);
+            update(topology, known.get(), replicas, shards, effects);
             return;
         }
         known.ifPresent(other -> topology.removeNode(other, "registry entry changed", effects));
         add(topology, registered, replicas, shards, nowNanos, effects);
     }
 
-    private static void change(
+    private static void update(
             Topology topology, Node node, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards,
             TopologyEffects effects) {
-        Set<Integer> named = new HashSet<>();
+        Set<Integer> listed = new HashSet<>();
         for (RegisteredReplica replica : replicas) {
-            named.add(replica.getVolumeId());
+            listed.add(replica.getVolumeId());
             Replica before = node.replicas.get(replica.getVolumeId());
             boolean equal = before != null && before.isRegisteredAs(replica, topology.settings.sizeLimitBytes());
             if (!equal) put(topology, node, replica, effects);
         }
         for (Replica replica : List.copyOf(node.replicas.values())) {
-            if (!named.contains(replica.id())) topology.removeReplica(replica, effects);
+            if (!listed.contains(replica.id())) topology.removeReplica(replica, effects);
         }
-        topology.changeShards(node, ofNode -> ofNode.setRegistered(shards), effects);
+        topology.changeShards(node, nodeShards -> nodeShards.setRegistered(shards), effects);
     }
 
     private static void add(
@@ -66,7 +66,7 @@ final class InitialTopology {
         node.directoryIds = List.copyOf(registered.getDirectoryIdsList());
         topology.addNode(node, effects);
         for (RegisteredReplica replica : replicas) put(topology, node, replica, effects);
-        if (!shards.isEmpty()) topology.changeShards(node, ofNode -> ofNode.setRegistered(shards), effects);
+        if (!shards.isEmpty()) topology.changeShards(node, nodeShards -> nodeShards.setRegistered(shards), effects);
     }
 
     private static void put(Topology topology, Node node, RegisteredReplica registered, TopologyEffects effects) {

@@ -22,7 +22,7 @@ final class Layout {
     void publish(TopologyVolume volume, WritableVolume.Shared shared) {
         WritableVolume before = volume.writableVolume;
         volume.writableVolume = new WritableVolume(volume.id, volume.locations(), volume.load, volume.liveness(), shared);
-        volume.isOutdated = false;
+        volume.isStale = false;
         published.add(volume.writableVolume);
         // Withdraw the old entry last, so that there is always one to pick.
         if (before != null) published.withdraw(before);

@@ -16,13 +16,13 @@ import java.util.Set;
  * @param criticalServers ids of the servers that hold a replica of every such volume; no writes are possible while one
  *     of them is down
  */
-public record LayoutCapacity(LayoutKey key, int writable, int crowded, int requested, Set<Area> areasWithRoom,
+public record LayoutCapacity(LayoutKey key, int writable, int crowded, int requested, Set<Area> areasWithSpace,
         Set<String> criticalServers) {
     /** A rack, identified by its name and data center. */
     public record Area(String dataCenter, String rack) {}
 
     public LayoutCapacity {
-        areasWithRoom = Set.copyOf(areasWithRoom);
+        areasWithSpace = Set.copyOf(areasWithSpace);
         criticalServers = Set.copyOf(criticalServers);
     }
 
@@ -34,7 +34,7 @@ public record LayoutCapacity(LayoutKey key, int writable, int crowded, int reque
     static LayoutCapacity of(Layout layout, Topology topology) {
         List<TopologyVolume> writable = layout.writable();
         int crowded = 0;
-        Set<Area> areasWithRoom = new HashSet<>();
+        Set<Area> areasWithSpace = new HashSet<>();
         Set<String> onEveryVolume = new HashSet<>();
         // Volumes on the same server share one NodeLocation instance.
         Set<NodeLocation> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -47,10 +47,10 @@ public record LayoutCapacity(LayoutKey key, int writable, int crowded, int reque
             if (seen.isEmpty()) locations.forEach(location -> onEveryVolume.add(location.nodeId()));
             else onEveryVolume.removeIf(id -> locations.stream().noneMatch(location -> location.nodeId().equals(id)));
             for (NodeLocation location : locations) {
-                if (seen.add(location)) areasWithRoom.add(new Area(location.dataCenter(), location.rack()));
+                if (seen.add(location)) areasWithSpace.add(new Area(location.dataCenter(), location.rack()));
             }
         }
-        return new LayoutCapacity(layout.key, writable.size(), crowded, topology.requestedWritable(layout.key), areasWithRoom,
+        return new LayoutCapacity(layout.key, writable.size(), crowded, topology.requestedWritable(layout.key), areasWithSpace,
                 onEveryVolume);
     }
 }

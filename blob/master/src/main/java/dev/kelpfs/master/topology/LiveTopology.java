@@ -68,10 +68,10 @@ public final class LiveTopology {
     }
 
     /** Activates a standby topology. The listener is not notified of its existing contents. */
-    public void begin(Listener ofTerm) {
+    public void begin(Listener termListener) {
         lock.lock();
         try {
-            listener = ofTerm;
+            listener = termListener;
             for (Node node : topology.nodes()) node.lastHeartbeatNanos = ticker.nanos();
         } finally {
             lock.unlock();
@@ -90,8 +90,8 @@ public final class LiveTopology {
     public Optional<LocatedVolume> locate(VolumeId volume) {
         LocatedVolume normal = snapshot.locations.get(volume);
         // A replica that reappears after encoding is missing any later deletions.
-        boolean coded = normal == null || snapshot.readFromShards.contains(volume);
-        LocatedVolume shards = coded ? snapshot.ecLocations.get(volume) : null;
+        boolean preferShards = normal == null || snapshot.readFromShards.contains(volume);
+        LocatedVolume shards = preferShards ? snapshot.ecLocations.get(volume) : null;
         return Optional.ofNullable(shards != null ? shards : normal);
     }
 
@@ -119,8 +119,8 @@ public final class LiveTopology {
      * Returns the largest file key that allocation can continue from. A server that reports a larger key is assigned no
      * more files.
      */
-    public long largestCountedKey() {
-        return HeartbeatProcessor.LARGEST_COUNTED_KEY;
+    public long maxCountedKey() {
+        return HeartbeatProcessor.MAX_COUNTED_KEY;
     }
 
     /** Returns the signal that threads use to wait for topology changes. */
@@ -323,7 +323,7 @@ public final class LiveTopology {
     }
 
     /** Returns the ids of connected servers that have a volume's files but do not serve it. */
-    public List<String> refusing(VolumeId volume) {
+    public List<String> unservedBy(VolumeId volume) {
         return query(topology -> topology.nodes().stream().filter(node -> node.unserved.contains(volume.bits())).map(node -> node.id)
                 .toList());
     }
@@ -364,7 +364,7 @@ public final class LiveTopology {
     }
 
     /** Like {@link #describe}, but lists only erasure-coded volumes and their regular replicas. */
-    public TopologyInfo describeCoded() {
+    public TopologyInfo describeErasureCoded() {
         return query(topology -> TopologyMessages.tree(topology, new Selection(replica -> topology.hasShards(replica.id()), _ -> true)));
     }
 
@@ -392,8 +392,8 @@ public final class LiveTopology {
     }
 
     /** Returns whether every volume has the required number of replicas, regardless of placement. */
-    public boolean hasAllCopies() {
-        return query(topology -> topology.repairable.hasAllCopies());
+    public boolean hasAllReplicas() {
+        return query(topology -> topology.repairable.hasAllReplicas());
     }
 
     /** Returns the writable volume counts of each layout. Holds the lock only briefly. */
@@ -509,7 +509,7 @@ public final class LiveTopology {
 
     /** Returns whether any layout requires more than one replica. */
     public boolean hasReplication() {
-        return query(topology -> topology.layouts().stream().anyMatch(layout -> layout.key.replication().copies() > 1));
+        return query(topology -> topology.layouts().stream().anyMatch(layout -> layout.key.replication().replicaCount() > 1));
     }
 
     private <T> T query(Function<Topology, T> query) {

@@ -19,7 +19,7 @@ final class Node {
 
     final String id;
     NodeLocation location;
-    private List<NodeLocation> alone = List.of();
+    private List<NodeLocation> singletonLocation = List.of();
     String host;
     /** The heartbeat stream bound to this server. */
     HeartbeatSession stream;
@@ -55,9 +55,9 @@ final class Node {
     }
 
     /** Returns this server's location as a singleton list, shared by all its unreplicated volumes. */
-    List<NodeLocation> alone() {
-        if (alone.isEmpty() || alone.getFirst() != location) alone = List.of(location);
-        return alone;
+    List<NodeLocation> singletonLocation() {
+        if (singletonLocation.isEmpty() || singletonLocation.getFirst() != location) singletonLocation = List.of(location);
+        return singletonLocation;
     }
 
     /** Returns the server's disk types in sorted order, including those referenced only by its volumes or shards. */

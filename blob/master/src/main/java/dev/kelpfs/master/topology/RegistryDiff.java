@@ -26,7 +26,7 @@ final class RegistryDiff {
     /** Maximum number of replicas per command; the next comparison picks up the rest. */
     private static final int MAX_REPLICAS = 20_000;
     /** Maximum number of erasure-coded volumes per command. */
-    private static final int MAX_SHARDED = 20_000;
+    private static final int MAX_EC_VOLUMES = 20_000;
 
     private RegistryDiff() {}
 
@@ -131,8 +131,8 @@ final class RegistryDiff {
         boolean isBack = shards == 0 ? node.replicas.contains(id) : (node.ecShards.bits(id) & shards) == shards;
         // Unserved volumes are recorded in the server's own registry entry.
         if (isBack || node.unserved.contains(id)) return false;
-        int copies = shards == 0 ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).copies() : 1;
-        return !topology.hasCopies(id, copies) && !isExpired(missing, nowEpochSeconds);
+        int requiredReplicas = shards == 0 ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).replicaCount() : 1;
+        return !topology.hasReplicas(id, requiredReplicas) && !isExpired(missing, nowEpochSeconds);
     }
 
     /** Returns whether the volume's TTL has expired, given that its last write preceded its disappearance. */
@@ -149,7 +149,7 @@ final class RegistryDiff {
             RegisteredShards registeredShards = registered.get(id);
             int keptBits = isIncomplete && registeredShards != null ? registeredShards.getShardBits() : 0;
             RegisteredShards expected = keptBits == 0 ? shards : shards.toBuilder().setShardBits(shards.getShardBits() | keptBits).build();
-            if (!expected.equals(registeredShards) && change.getShardsCount() < MAX_SHARDED) change.addShards(expected);
+            if (!expected.equals(registeredShards) && change.getShardsCount() < MAX_EC_VOLUMES) change.addShards(expected);
         });
         if (isIncomplete) return;
         registered.forEach((id, registeredShards) -> {

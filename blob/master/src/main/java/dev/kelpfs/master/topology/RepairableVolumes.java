@@ -27,8 +27,8 @@ final class RepairableVolumes {
         volumes.remove(volume);
     }
 
-    boolean hasAllCopies() {
-        return volumes.stream().allMatch(volume -> volume.replicas.size() == volume.key().replication().copies());
+    boolean hasAllReplicas() {
+        return volumes.stream().allMatch(volume -> volume.replicas.size() == volume.key().replication().replicaCount());
     }
 
     /** Returns the number of under-replicated volumes in each layout. */
@@ -36,7 +36,7 @@ final class RepairableVolumes {
         Map<LayoutKey, Integer> counts = new LinkedHashMap<>();
         layouts.forEach(layout -> counts.put(layout.key, 0));
         for (TopologyVolume volume : volumes) {
-            if (volume.replicas.size() < volume.key().replication().copies()) counts.merge(volume.key(), 1, Integer::sum);
+            if (volume.replicas.size() < volume.key().replication().replicaCount()) counts.merge(volume.key(), 1, Integer::sum);
         }
         return counts;
     }

@@ -106,7 +106,7 @@ final class Replica {
         formerPlacement = null;
         if (registered == null || !reportedAtConnect) return;
         ReplicaPlacement before = ReplicaPlacement.fromByte(registered.getReplicaPlacement());
-        if (before.copies() > key.replication().copies()) formerPlacement = before;
+        if (before.replicaCount() > key.replication().replicaCount()) formerPlacement = before;
     }
 
     /** Returns whether the given registry entry matches this replica. Ignores ids and does not allocate. */

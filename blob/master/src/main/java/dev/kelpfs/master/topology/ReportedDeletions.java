@@ -33,20 +33,20 @@ final class ReportedDeletions {
 
     /** Cancels a deletion because the server has the volume again. */
     void revoke(String nodeId, int volumeId) {
-        Set<Integer> ofNode = volumes.get(nodeId);
-        if (ofNode != null) ofNode.remove(volumeId);
+        Set<Integer> nodeEntries = volumes.get(nodeId);
+        if (nodeEntries != null) nodeEntries.remove(volumeId);
     }
 
     /** Cancels a deletion because the server has these shards again. */
     void revokeShards(String nodeId, int volumeId, int shardBits) {
-        Map<Integer, Integer> ofNode = shards.get(nodeId);
-        if (ofNode != null) ofNode.computeIfPresent(volumeId, (_, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
+        Map<Integer, Integer> nodeEntries = shards.get(nodeId);
+        if (nodeEntries != null) nodeEntries.computeIfPresent(volumeId, (_, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
     }
 
     /** Drops the deletions of volumes that are no longer in the registry. */
     void retain(String nodeId, Set<Integer> registeredVolumes, Set<Integer> registeredShards) {
-        volumes.computeIfPresent(nodeId, (_, ofNode) -> ofNode.retainAll(registeredVolumes) && ofNode.isEmpty() ? null : ofNode);
-        shards.computeIfPresent(nodeId, (_, ofNode) ->
-                ofNode.keySet().retainAll(registeredShards) && ofNode.isEmpty() ? null : ofNode);
+        volumes.computeIfPresent(nodeId, (_, nodeEntries) -> nodeEntries.retainAll(registeredVolumes) && nodeEntries.isEmpty() ? null : nodeEntries);
+        shards.computeIfPresent(nodeId, (_, nodeEntries) ->
+                nodeEntries.keySet().retainAll(registeredShards) && nodeEntries.isEmpty() ? null : nodeEntries);
     }
 }

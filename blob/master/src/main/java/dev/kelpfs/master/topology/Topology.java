@@ -350,7 +350,7 @@ final class Topology {
     boolean isWaitingForRegistry(LayoutKey key) {
         Layout layout = layouts.get(key);
         return layout != null && layout.volumes.values().stream()
-                .anyMatch(volume -> volume.replicas.size() >= key.replication().copies()
+                .anyMatch(volume -> volume.replicas.size() >= key.replication().replicaCount()
                         && volume.replicas.stream().anyMatch(replica -> !replica.inRegistry && replica.node.isAssignable()));
     }
 
@@ -369,12 +369,12 @@ final class Topology {
      * Returns whether connected servers report at least the given number of replicas of a volume, or enough shards to
      * read it.
      */
-    boolean hasCopies(int volumeId, int copies) {
+    boolean hasReplicas(int volumeId, int minReplicas) {
         TopologyVolume volume = volumes.get(volumeId);
         long reported = volume == null ? 0 : volume.replicas.stream()
                 .filter(replica -> replica.node.liveness == NodeLiveness.CONFIRMED && replica.reported && !replica.missingFromReport)
                 .count();
-        return reported >= copies || snapshot.readFromShards.contains(new VolumeId(volumeId));
+        return reported >= minReplicas || snapshot.readFromShards.contains(new VolumeId(volumeId));
     }
 
     @Nullable TopologyVolume volume(int id) {
@@ -389,7 +389,7 @@ final class Topology {
     void livenessChanged(TopologyVolume volume) {
         WritableVolume published = volume.writableVolume;
         if (published == null || published.liveness() == volume.liveness().ordinal()) return;
-        volume.isOutdated = true;
+        volume.isStale = true;
         changedVolumes.add(volume);
     }
 
@@ -408,7 +408,7 @@ final class Topology {
             volume.writability = now;
             if (!(now instanceof Writability.Writable)) {
                 layout.withdraw(volume);
-            } else if (volume.writableVolume == null || volume.isOutdated) {
+            } else if (volume.writableVolume == null || volume.isStale) {
                 layout.publish(volume, shared);
                 changed = true;
             }
@@ -449,10 +449,10 @@ final class Topology {
 
     /** Returns whether the volume was encoded after the last modification of every regular replica. */
     private boolean areShardsNewer(int volumeId) {
-        TopologyVolume plain = volumes.get(volumeId);
-        if (plain == null) return true;
+        TopologyVolume regular = volumes.get(volumeId);
+        if (regular == null) return true;
         long encodeEpochNanos = nodes.values().stream().mapToLong(node -> node.ecShards.encodeEpochNanos(volumeId)).max().orElse(0);
-        return plain.replicas.stream()
+        return regular.replicas.stream()
                 .allMatch(replica -> TimeUnit.SECONDS.toNanos(replica.modifiedEpochSeconds()) < encodeEpochNanos);
     }
 
@@ -477,7 +477,7 @@ final class Topology {
 
     /** Publishes a volume's locations after a change. */
     private void locationsChanged(TopologyVolume volume) {
-        volume.isOutdated = true;
+        volume.isStale = true;
         changedVolumes.add(volume);
         repairable.update(volume);
         snapshot.locations.put(volume.id, new LocatedVolume(volume.key().collection(), volume.locations()));

@@ -14,42 +14,42 @@ import java.util.TreeSet;
  */
 final class TopologyEffects {
     /** The net changes on one server. Removing and re-adding a volume cancels out. */
-    private static final class Changed {
+    private static final class VolumeDelta {
         final Set<Integer> added = new TreeSet<>(Integer::compareUnsigned);
-        final Set<Integer> gone = new TreeSet<>(Integer::compareUnsigned);
+        final Set<Integer> removed = new TreeSet<>(Integer::compareUnsigned);
 
         void add(int id) {
-            if (!gone.remove(id)) added.add(id);
+            if (!removed.remove(id)) added.add(id);
         }
 
         void remove(int id) {
-            if (!added.remove(id)) gone.add(id);
+            if (!added.remove(id)) removed.add(id);
         }
     }
 
     private record StreamToClose(HeartbeatSession stream, String reason) {}
 
-    private final Map<NodeLocation, Changed> volumes = new LinkedHashMap<>();
-    private final Map<NodeLocation, Changed> ecVolumes = new LinkedHashMap<>();
+    private final Map<NodeLocation, VolumeDelta> volumes = new LinkedHashMap<>();
+    private final Map<NodeLocation, VolumeDelta> ecVolumes = new LinkedHashMap<>();
     private final Set<String> nodesToCompare = new LinkedHashSet<>();
     private final List<StreamToClose> streamsToClose = new ArrayList<>();
     private final List<String> joinedServers = new ArrayList<>();
     private boolean changed;
 
     void volumeAdded(NodeLocation location, int volume) {
-        volumes.computeIfAbsent(location, _ -> new Changed()).add(volume);
+        volumes.computeIfAbsent(location, _ -> new VolumeDelta()).add(volume);
     }
 
     void volumeRemoved(NodeLocation location, int volume) {
-        volumes.computeIfAbsent(location, _ -> new Changed()).remove(volume);
+        volumes.computeIfAbsent(location, _ -> new VolumeDelta()).remove(volume);
     }
 
     void ecVolumeAdded(NodeLocation location, int volume) {
-        ecVolumes.computeIfAbsent(location, _ -> new Changed()).add(volume);
+        ecVolumes.computeIfAbsent(location, _ -> new VolumeDelta()).add(volume);
     }
 
     void ecVolumeRemoved(NodeLocation location, int volume) {
-        ecVolumes.computeIfAbsent(location, _ -> new Changed()).remove(volume);
+        ecVolumes.computeIfAbsent(location, _ -> new VolumeDelta()).remove(volume);
     }
 
     /** Flags the server's registry entry as possibly stale. */
@@ -92,10 +92,10 @@ final class TopologyEffects {
         locations.addAll(ecVolumes.keySet());
         List<LocationChange> changes = new ArrayList<>();
         for (NodeLocation location : locations) {
-            Changed normal = volumes.getOrDefault(location, new Changed());
-            Changed ec = ecVolumes.getOrDefault(location, new Changed());
+            VolumeDelta normal = volumes.getOrDefault(location, new VolumeDelta());
+            VolumeDelta ec = ecVolumes.getOrDefault(location, new VolumeDelta());
             LocationChange change = new LocationChange(
-                    location, List.copyOf(normal.added), List.copyOf(normal.gone), List.copyOf(ec.added), List.copyOf(ec.gone));
+                    location, List.copyOf(normal.added), List.copyOf(normal.removed), List.copyOf(ec.added), List.copyOf(ec.removed));
             if (!change.isEmpty()) changes.add(change);
         }
         return changes;

@@ -32,7 +32,7 @@ final class TopologyMessages {
      *
      * @param replicas must be fast, since it is called for every replica
      */
-    record Selection(Predicate<Replica> copies, Predicate<VolumeEcShardInformationMessage> shards) {
+    record Selection(Predicate<Replica> replicas, Predicate<VolumeEcShardInformationMessage> shards) {
         static Selection of(VolumeFilter filter) {
             return new Selection(replica -> filter.admits(replica.key.collection().text(), replica.id()),
                     shards -> filter.admits(shards.getCollection(), shards.getId()));
@@ -48,7 +48,7 @@ final class TopologyMessages {
 
     private static DataCenterInfo dataCenter(String name, List<Node> nodes, TopologySettings settings, Selection filter) {
         DataCenterInfo.Builder center = DataCenterInfo.newBuilder().setId(name);
-        byName(nodes, node -> node.location.rack()).forEach((rack, there) -> center.addRackInfos(rack(rack, there, settings, filter)));
+        byName(nodes, node -> node.location.rack()).forEach((rack, rackNodes) -> center.addRackInfos(rack(rack, rackNodes, settings, filter)));
         return center.putAllDiskInfos(sum(center.getRackInfosList().stream().map(RackInfo::getDiskInfosMap).toList())).build();
     }
 
@@ -83,7 +83,7 @@ final class TopologyMessages {
             if (!replica.key.diskType().equals(type)) continue;
             count++;
             if (!replica.readOnly && !replica.isFull(settings.sizeLimitBytes())) active++;
-            if (filter.copies.test(replica)) disk.addVolumeInfos(replica.info());
+            if (filter.replicas.test(replica)) disk.addVolumeInfos(replica.info());
         }
         node.ecShards.of(type).stream()
                 .filter(filter.shards)

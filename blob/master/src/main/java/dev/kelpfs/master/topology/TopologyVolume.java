@@ -25,7 +25,7 @@ final class TopologyVolume {
     /** The entry published by the volume's layout; null while the volume is not writable. */
     @Nullable WritableVolume writableVolume;
     /** True if the servers or their liveness have changed since the entry was published. */
-    boolean isOutdated;
+    boolean isStale;
 
     /** True if the replicas may need repair. Kept in sync with {@link RepairableVolumes}. */
     boolean isRepairable;
@@ -66,7 +66,7 @@ final class TopologyVolume {
     }
 
     List<NodeLocation> locations() {
-        return replicas.size() == 1 ? replicas.getFirst().node.alone() : replicas.stream().map(replica -> replica.node.location).toList();
+        return replicas.size() == 1 ? replicas.getFirst().node.singletonLocation() : replicas.stream().map(replica -> replica.node.location).toList();
     }
 
     /** Describes how the replicas conflict, or returns an empty string if they do not. */
@@ -95,7 +95,7 @@ final class TopologyVolume {
     String defect(TopologySettings settings) {
         String conflict = conflict();
         if (!conflict.isEmpty()) return conflict;
-        int expected = key().replication().copies();
+        int expected = key().replication().replicaCount();
         boolean enough = settings.replicationIsMinimum() ? replicas.size() >= expected : replicas.size() == expected;
         return enough ? "" : replicas.size() + " of " + expected + " replicas present";
     }
@@ -105,7 +105,7 @@ final class TopologyVolume {
      */
     boolean mayNeedRepair() {
         ReplicaPlacement wanted = key().replication();
-        if (replicas.size() != wanted.copies()) return true;
+        if (replicas.size() != wanted.replicaCount()) return true;
         return replicas.size() > 1 && (!conflict().isEmpty() || !PlacementFit.fits(wanted, locations()));
     }
 

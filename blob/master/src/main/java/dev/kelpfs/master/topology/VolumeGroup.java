@@ -12,9 +12,9 @@ import java.util.function.IntUnaryOperator;
  * the array.
  */
 final class VolumeGroup {
-    private static final int SMALLEST = 4;
+    private static final int MIN_CAPACITY = 4;
     /** The array is compacted once one in this many entries is withdrawn. */
-    private static final int WITHDRAWN_SHARE = 4;
+    private static final int COMPACTION_DIVISOR = 4;
     private static final int CANDIDATES = 3;
     /** Weights are in MiB, so that the sum of three fits in an int. */
     private static final int WEIGHT_SHIFT = 20;
@@ -29,34 +29,34 @@ final class VolumeGroup {
         volatile int size;
         volatile int withdrawn;
 
-        Entries(int room) {
-            this.volumes = new WritableVolume[room];
+        Entries(int capacity) {
+            this.volumes = new WritableVolume[capacity];
         }
     }
 
     void add(WritableVolume volume) {
-        Entries now = entries;
-        int size = now.size;
-        if (size == now.volumes.length) {
-            now = moveTogether(now);
-            size = now.size;
+        Entries current = entries;
+        int size = current.size;
+        if (size == current.volumes.length) {
+            current = compact(current);
+            size = current.size;
         }
-        now.volumes[size] = volume;
-        now.size = size + 1;
+        current.volumes[size] = volume;
+        current.size = size + 1;
     }
 
     /** Records that a volume in this group was withdrawn. */
     void countWithdrawn() {
-        Entries now = entries;
-        int withdrawn = now.withdrawn + 1;
-        now.withdrawn = withdrawn;
-        if (withdrawn >= now.size / WITHDRAWN_SHARE) moveTogether(now);
+        Entries current = entries;
+        int withdrawn = current.withdrawn + 1;
+        current.withdrawn = withdrawn;
+        if (withdrawn >= current.size / COMPACTION_DIVISOR) compact(current);
     }
 
     /** Copies the live entries into a new array with 50% spare capacity. */
-    private Entries moveTogether(Entries from) {
+    private Entries compact(Entries from) {
         int live = from.size - from.withdrawn;
-        Entries to = new Entries(live + live / 2 + SMALLEST);
+        Entries to = new Entries(live + live / 2 + MIN_CAPACITY);
         int size = 0;
         for (int i = 0; i < from.size; i++) {
             if (!from.volumes[i].isWithdrawn()) to.volumes[size++] = from.volumes[i];
@@ -67,37 +67,37 @@ final class VolumeGroup {
     }
 
     int size() {
-        Entries now = entries;
+        Entries current = entries;
         // With this read order a concurrent change overcounts rather than undercounts; an undercount would trigger
         // needless volume creation.
-        int withdrawn = now.withdrawn;
-        return now.size - withdrawn;
+        int withdrawn = current.withdrawn;
+        return current.size - withdrawn;
     }
 
     void forEach(Consumer<WritableVolume> action) {
-        Entries now = entries;
-        int size = now.size;
+        Entries current = entries;
+        int size = current.size;
         for (int i = 0; i < size; i++) {
-            if (!now.volumes[i].isWithdrawn()) action.accept(now.volumes[i]);
+            if (!current.volumes[i].isWithdrawn()) action.accept(current.volumes[i]);
         }
     }
 
-    boolean hasRoom(PlacementConstraints constraints) {
-        Entries now = entries;
-        int size = now.size;
+    boolean hasSpace(PlacementConstraints constraints) {
+        Entries current = entries;
+        int size = current.size;
         for (int i = 0; i < size; i++) {
-            if (!now.volumes[i].isCrowded() && now.volumes[i].admits(constraints)) return true;
+            if (!current.volumes[i].isCrowded() && current.volumes[i].admits(constraints)) return true;
         }
         return false;
     }
 
     /** See {@link WritableVolumes#pick}. */
     Optional<WritableVolume> pick(PlacementConstraints constraints, IntUnaryOperator random) {
-        Entries now = entries;
-        int size = now.size;
+        Entries current = entries;
+        int size = current.size;
         if (size == 0) return Optional.empty();
-        return constraints.isUnconstrained() ? pickAnywhere(now.volumes, size, random)
-                : pickFirst(now.volumes, size, constraints, random);
+        return constraints.isUnconstrained() ? pickAnywhere(current.volumes, size, random)
+                : pickFirst(current.volumes, size, constraints, random);
     }
 
     private static Optional<WritableVolume> pickAnywhere(WritableVolume[] volumes, int size, IntUnaryOperator random) {

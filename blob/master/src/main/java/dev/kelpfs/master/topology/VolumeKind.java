@@ -24,7 +24,7 @@ record VolumeKind(LayoutKey key, VolumeInformationMessage report) {
      * Returns whether a volume is of this kind. Does not allocate, because a new leader calls it for every volume in
      * the cluster.
      */
-    boolean isOf(VolumeInformationMessage volume) {
+    boolean matches(VolumeInformationMessage volume) {
         return volume.getReplicaPlacement() == report.getReplicaPlacement()
                 && volume.getTtl() == report.getTtl()
                 && volume.getVersion() == report.getVersion()

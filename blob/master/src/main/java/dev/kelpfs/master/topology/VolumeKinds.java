@@ -24,10 +24,10 @@ final class VolumeKinds {
      */
     VolumeKind of(VolumeInformationMessage volume) {
         VolumeKind before = last;
-        if (before != null && before.isOf(volume)) return before;
-        VolumeKind made = VolumeKind.of(volume);
+        if (before != null && before.matches(volume)) return before;
+        VolumeKind created = VolumeKind.of(volume);
         if (known.size() >= MAX_KNOWN) known.clear();
-        VolumeKind kind = known.computeIfAbsent(made.report(), _ -> made);
+        VolumeKind kind = known.computeIfAbsent(created.report(), _ -> created);
         last = kind;
         return kind;
     }

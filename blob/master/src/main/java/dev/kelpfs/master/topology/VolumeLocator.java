@@ -26,7 +26,7 @@ public final class VolumeLocator {
      * @param notServing ids of connected servers that have its files but do not serve it
      * @param incomplete ids of servers that are running without the volume although they never deleted it
      */
-    public record Holders(List<String> absent, List<String> refusing, List<String> incomplete) {
+    public record Holders(List<String> absent, List<String> notServing, List<String> incomplete) {
         public static final Holders NONE = new Holders(List.of(), List.of(), List.of());
     }
 
@@ -100,8 +100,8 @@ public final class VolumeLocator {
             return new Found.Unavailable(
                     "volume id " + volume + " is only on disconnected servers (" + String.join(", ", unavailable.absent()) + "); start one of them");
         }
-        if (!unavailable.refusing().isEmpty()) {
-            return new Found.Unavailable("volume id " + volume + " is stored on " + String.join(", ", unavailable.refusing()) + " but is not being served; see the server's log and status page");
+        if (!unavailable.notServing().isEmpty()) {
+            return new Found.Unavailable("volume id " + volume + " is stored on " + String.join(", ", unavailable.notServing()) + " but is not being served; see the server's log and status page");
         }
         if (!unavailable.incomplete().isEmpty()) {
             return new Found.Unavailable("volume id " + volume + " is missing from " + String.join(", ", unavailable.incomplete()) + " but was never deleted; a disk may not be mounted. See cluster.check");

@@ -17,7 +17,7 @@ public final class WritableVolumes {
     static final WritableVolumes NONE = new WritableVolumes();
 
     /** In larger layouts no single volume matters, and a search is too slow to retry. */
-    private static final int REPEATED_AT_MOST = 1_000;
+    private static final int MAX_SIZE_FOR_RETRY = 1_000;
 
     /** Grouped by liveness, most certain first. A volume is picked from the first group that has a match. */
     private final List<VolumeGroup> groups = Stream.of(NodeLiveness.values()).map(_ -> new VolumeGroup()).toList();
@@ -59,14 +59,14 @@ public final class WritableVolumes {
     }
 
     /** Returns whether any uncrowded volume satisfies the constraints. */
-    public boolean hasRoom(PlacementConstraints constraints) {
+    public boolean hasSpace(PlacementConstraints constraints) {
         int before;
         do {
             before = withdrawals;
             for (VolumeGroup group : groups) {
-                if (group.hasRoom(constraints)) return true;
+                if (group.hasSpace(constraints)) return true;
             }
-        } while (before != withdrawals && size() <= REPEATED_AT_MOST);
+        } while (before != withdrawals && size() <= MAX_SIZE_FOR_RETRY);
         return false;
     }
 
@@ -83,7 +83,7 @@ public final class WritableVolumes {
                 Optional<WritableVolume> picked = group.pick(constraints, random);
                 if (picked.isPresent()) return picked;
             }
-        } while (before != withdrawals && size() <= REPEATED_AT_MOST);
+        } while (before != withdrawals && size() <= MAX_SIZE_FOR_RETRY);
         return Optional.empty();
     }
 }

@@ -9,9 +9,9 @@ import java.util.random.RandomGenerator;
 
 /** Periodically vacuums all volumes while this master is the leader and automatic vacuum is enabled. Thread-safe. */
 public final class AutoVacuum implements AutoCloseable {
-    private static final int PAUSE_SECONDS = 14 * 60;
+    private static final int INTERVAL_SECONDS = 14 * 60;
     /** Jitter added to the interval, so that masters started together do not sweep at the same time. */
-    private static final int RANDOM_SECONDS = 120;
+    private static final int JITTER_SECONDS = 120;
 
     private final Vacuumer vacuumer;
     private final VacuumSwitch vacuumSwitch;
@@ -26,13 +26,13 @@ public final class AutoVacuum implements AutoCloseable {
      */
     public AutoVacuum(
             Vacuumer vacuumer, VacuumSwitch vacuumSwitch, BooleanSupplier isLeader, double garbageThreshold, Ticker ticker,
-            Supplier<Duration> pause) {
+            Supplier<Duration> interval) {
         this.vacuumer = vacuumer;
         this.vacuumSwitch = vacuumSwitch;
         this.isLeader = isLeader;
         this.garbageThreshold = garbageThreshold;
         this.task = new PeriodicTask(
-                "automatic vacuum", Thread.ofVirtual().name("kelp-master-vacuum").factory(), ticker, pause, this::sweep);
+                "automatic vacuum", Thread.ofVirtual().name("kelp-master-vacuum").factory(), ticker, interval, this::sweep);
     }
 
     /**
@@ -41,7 +41,7 @@ public final class AutoVacuum implements AutoCloseable {
      * @param random must be thread-safe
      */
     public static Supplier<Duration> defaultInterval(RandomGenerator random) {
-        return () -> Duration.ofSeconds(PAUSE_SECONDS + random.nextInt(RANDOM_SECONDS));
+        return () -> Duration.ofSeconds(INTERVAL_SECONDS + random.nextInt(JITTER_SECONDS));
     }
 
     public void start() {

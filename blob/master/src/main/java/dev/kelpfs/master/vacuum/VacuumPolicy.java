@@ -7,7 +7,7 @@ final class VacuumPolicy {
     /** The decision for one volume. */
     sealed interface Decision {
         /** Query the volume's servers for its garbage ratio. */
-        record Ask() implements Decision {}
+        record Check() implements Decision {}
 
         /** The volume has no garbage. */
         record Clean() implements Decision {}
@@ -17,17 +17,17 @@ final class VacuumPolicy {
          *
          * @param reason a human-readable explanation
          */
-        record NotNow(String reason) implements Decision {}
+        record Skip(String reason) implements Decision {}
     }
 
     private VacuumPolicy() {}
 
     static Decision evaluate(VolumeView volume, VacuumRequest request) {
-        if (!volume.defect().isEmpty()) return new Decision.NotNow(volume.defect());
-        if (volume.readOnly() && !request.isForOneVolume()) return new Decision.NotNow("read-only");
+        if (!volume.defect().isEmpty()) return new Decision.Skip(volume.defect());
+        if (volume.readOnly() && !request.isForOneVolume()) return new Decision.Skip("read-only");
         boolean mayHaveGarbage = volume.deletedBytes() > 0 || volume.deletedFiles() > 0;
         // Heartbeat data is a few seconds old, which matters only for an explicit request.
-        boolean worthAsking = mayHaveGarbage || request.isForOneVolume() || request.garbageThreshold() <= 0;
-        return worthAsking ? new Decision.Ask() : new Decision.Clean();
+        boolean worthChecking = mayHaveGarbage || request.isForOneVolume() || request.garbageThreshold() <= 0;
+        return worthChecking ? new Decision.Check() : new Decision.Clean();
     }
 }

@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
  * admin server's applies only while it is running. The state is not persisted. Thread-safe.
  */
 public final class VacuumSwitch {
-    private final BooleanSupplier adminServerLives;
+    private final BooleanSupplier isAdminServerUp;
     private volatile boolean offByOperator;
     private volatile boolean offByPlugin;
 
-    public VacuumSwitch(BooleanSupplier adminServerLives) {
-        this.adminServerLives = adminServerLives;
+    public VacuumSwitch(BooleanSupplier isAdminServerUp) {
+        this.isAdminServerUp = isAdminServerUp;
     }
 
     /**
@@ -26,7 +26,7 @@ public final class VacuumSwitch {
     }
 
     public boolean isEnabled() {
-        if (offByPlugin && !adminServerLives.getAsBoolean()) offByPlugin = false;
+        if (offByPlugin && !isAdminServerUp.getAsBoolean()) offByPlugin = false;
         return !offByOperator && !offByPlugin;
     }
 }

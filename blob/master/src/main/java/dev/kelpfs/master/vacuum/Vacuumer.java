@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class Vacuumer {
     private static final Logger LOG = LoggerFactory.getLogger(Vacuumer.class);
     /** Maximum number of volumes vacuumed concurrently. */
-    private static final int MAX_AT_ONCE = 100;
+    private static final int MAX_CONCURRENT = 100;
     /** Maximum number of failures listed in a message. */
-    private static final int MAX_NAMED = 5;
+    private static final int MAX_LISTED_FAILURES = 5;
 
     /**
      * The result of a request.
@@ -35,17 +35,17 @@ public final class Vacuumer {
      * @param skipped one line with the reason for each volume that must not be vacuumed now
      * @param failures one line for each volume that failed
      */
-    public record Summary(int rewritten, int clean, List<String> notNow, List<String> failures) {
+    public record Summary(int rewritten, int clean, List<String> skipped, List<String> failures) {
         public Summary {
-            notNow = List.copyOf(notNow);
+            skipped = List.copyOf(skipped);
             failures = List.copyOf(failures);
         }
 
         /** Returns a human-readable summary that includes the first few failures. */
         public String describe() {
-            String some = String.join("; ", failures.subList(0, Math.min(MAX_NAMED, failures.size())));
-            int rest = failures.size() - Math.min(MAX_NAMED, failures.size());
-            return rewritten + " volumes vacuumed, " + failures.size() + " failed" + (failures.isEmpty() ? "" : ": " + some + (rest > 0 ? "; and " + rest + " more" : ""));
+            String listed = String.join("; ", failures.subList(0, Math.min(MAX_LISTED_FAILURES, failures.size())));
+            int rest = failures.size() - Math.min(MAX_LISTED_FAILURES, failures.size());
+            return rewritten + " volumes vacuumed, " + failures.size() + " failed" + (failures.isEmpty() ? "" : ": " + listed + (rest > 0 ? "; and " + rest + " more" : ""));
         }
     }
 
@@ -88,18 +88,18 @@ public final class Vacuumer {
     public Summary vacuum(VacuumRequest request) throws InterruptedException {
         List<VolumeView> volumes = topology.volumes(request.filter());
         List<VolumeView> pending = new ArrayList<>();
-        List<String> notNow = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         int clean = 0;
         for (VolumeView volume : volumes) {
             switch (VacuumPolicy.evaluate(volume, request)) {
-                case VacuumPolicy.Decision.Ask() -> pending.add(volume);
+                case VacuumPolicy.Decision.Check() -> pending.add(volume);
                 case VacuumPolicy.Decision.Clean() -> clean++;
-                case VacuumPolicy.Decision.NotNow(var reason) -> notNow.add("volume " + volume.id() + ": " + reason);
+                case VacuumPolicy.Decision.Skip(var reason) -> skipped.add("volume " + volume.id() + ": " + reason);
             }
         }
         Work work = new Work(request.garbageThreshold(), pending);
-        work.run(Math.min(MAX_AT_ONCE, pending.size()));
-        Summary summary = new Summary(work.rewritten.get(), clean + work.clean.get(), notNow, work.failures);
+        work.run(Math.min(MAX_CONCURRENT, pending.size()));
+        Summary summary = new Summary(work.rewritten.get(), clean + work.clean.get(), skipped, work.failures);
         if (summary.rewritten > 0 || !summary.failures.isEmpty()) LOG.info("{}", summary.describe());
         return summary;
     }
@@ -118,22 +118,22 @@ public final class Vacuumer {
         }
 
         void run(int workers) throws InterruptedException {
-            CountDownLatch over = new CountDownLatch(workers);
+            CountDownLatch done = new CountDownLatch(workers);
             for (int i = 0; i < workers; i++) {
                 try {
                     threads.execute(() -> {
                         try {
                             work();
                         } finally {
-                            over.countDown();
+                            done.countDown();
                         }
                     });
                 } catch (RejectedExecutionException stopping) {
-                    over.countDown();
+                    done.countDown();
                 }
             }
             try {
-                over.await();
+                done.await();
             } finally {
                 cancelPending("master is shutting down");
             }
@@ -170,8 +170,8 @@ public final class Vacuumer {
                 return;
             }
             switch (vacuum.vacuum(volume, garbageThreshold)) {
-                case VacuumOutcome.Rewritten(int copies) -> {
-                    LOG.info("Vacuumed volume {} on {} servers", volume.id(), copies);
+                case VacuumOutcome.Rewritten(int replicas) -> {
+                    LOG.info("Vacuumed volume {} on {} servers", volume.id(), replicas);
                     rewritten.incrementAndGet();
                 }
                 case VacuumOutcome.Clean() -> clean.incrementAndGet();

@@ -130,9 +130,9 @@ final class VolumeVacuum {
 
     private void commit(NodeLocation location, VolumeId id) throws IOException {
         VacuumVolumeCommitRequest request = VacuumVolumeCommitRequest.newBuilder().setVolumeId(id.bits()).build();
-        VacuumVolumeCommitResponse now = servers.call(location, checkDeadline, "failed to commit the compaction of volume " + id,
+        VacuumVolumeCommitResponse response = servers.call(location, checkDeadline, "failed to commit the compaction of volume " + id,
                 stub -> stub.vacuumVolumeCommit(request));
-        topology.rewritten(location.nodeId(), id, now.getIsReadOnly(), now.getVolumeSize());
+        topology.rewritten(location.nodeId(), id, response.getIsReadOnly(), response.getVolumeSize());
     }
 
     private void cleanUp(NodeLocation location, VolumeId id) {
@@ -146,22 +146,22 @@ final class VolumeVacuum {
     }
 
     @FunctionalInterface
-    private interface OnServer<T> {
+    private interface ServerTask<T> {
         T on(NodeLocation location) throws IOException;
     }
 
     /** Calls all servers in parallel, waits for all of them and then throws the first failure, if any. */
-    private <T> List<T> callAll(List<NodeLocation> locations, OnServer<T> call) throws IOException, InterruptedException {
+    private <T> List<T> callAll(List<NodeLocation> locations, ServerTask<T> call) throws IOException, InterruptedException {
         List<Future<T>> running = new ArrayList<>();
         for (NodeLocation location : locations) {
             Callable<T> one = () -> call.on(location);
             running.add(threads.submit(one));
         }
-        List<T> answers = new ArrayList<>();
+        List<T> results = new ArrayList<>();
         IOException failure = null;
         for (Future<T> one : running) {
             try {
-                answers.add(one.get());
+                results.add(one.get());
             } catch (ExecutionException failed) {
                 IOException problem = failed.getCause() instanceof IOException known ? known : new IOException(failed.getCause());
                 if (failure == null) failure = problem;
@@ -169,6 +169,6 @@ final class VolumeVacuum {
             }
         }
         if (failure != null) throw failure;
-        return answers;
+        return results;
     }
 }

@@ -19,9 +19,9 @@ import java.util.random.RandomGenerator;
  * The connected filers, brokers and S3 gateways. Multiple streams from one address count as one member. Thread-safe.
  */
 public final class ClusterMembers {
-    private static final Set<String> COUNTED = Set.of("filer", "broker", "s3");
+    private static final Set<String> TRACKED_TYPES = Set.of("filer", "broker", "s3");
     /** Wildcard that matches every group. */
-    private static final String EVERY_GROUP = "*";
+    private static final String ANY_GROUP = "*";
     static final String FILER = "filer";
     private static final String MASTER = "master";
 
@@ -66,7 +66,7 @@ public final class ClusterMembers {
      */
     synchronized Optional<ClusterNodeUpdate> join(KeepConnectedRequest request, int store) {
         if (request.getClientType().equals(MASTER)) return Optional.of(update(request, true));
-        if (!COUNTED.contains(request.getClientType())) return Optional.empty();
+        if (!TRACKED_TYPES.contains(request.getClientType())) return Optional.empty();
         Member before = members.get(key(request));
         members.put(key(request), before == null
                 ? new Member(request, store, nowNanos(), 1)
@@ -124,7 +124,7 @@ public final class ClusterMembers {
     public synchronized List<ClusterNode> list(String type, String group, int limit) {
         List<ClusterNode> nodes = new ArrayList<>();
         members.forEach((key, member) -> {
-            if (key.type.equals(type) && (group.equals(EVERY_GROUP) || key.group.equals(group))) {
+            if (key.type.equals(type) && (group.equals(ANY_GROUP) || key.group.equals(group))) {
                 nodes.add(ClusterNode.newBuilder()
                         .setAddress(key.address)
                         .setVersion(member.first.getVersion())

@@ -21,7 +21,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     private final boolean kelp;
     private final int store;
     @GuardedBy("this")
-    private final ServerCallStreamObserver<KeepConnectedResponse> answers;
+    private final ServerCallStreamObserver<KeepConnectedResponse> responses;
     @GuardedBy("this")
     private final Deque<KeepConnectedResponse> queue = new ArrayDeque<>();
     @GuardedBy("this")
@@ -38,13 +38,13 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
      * @param store the signature of the filer's metadata store, or 0 if unknown
      */
     LocationSubscriber(
-            LocationSubscriptions subscriptions, ServerCallStreamObserver<KeepConnectedResponse> answers, boolean kelp, int store) {
+            LocationSubscriptions subscriptions, ServerCallStreamObserver<KeepConnectedResponse> responses, boolean kelp, int store) {
         this.store = store;
         this.subscriptions = subscriptions;
         this.kelp = kelp;
-        this.answers = answers;
-        answers.setOnReadyHandler(this::drain);
-        answers.setOnCancelHandler(this::disconnected);
+        this.responses = responses;
+        responses.setOnReadyHandler(this::drain);
+        responses.setOnCancelHandler(this::disconnected);
     }
 
     boolean isKelp() {
@@ -67,7 +67,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     }
 
     @Override
-    public void onError(Throwable cut) {
+    public void onError(Throwable error) {
         disconnected();
     }
 
@@ -108,7 +108,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
             if (ended) return;
             ended = true;
             queue.clear();
-            answers.onError(status.asRuntimeException());
+            responses.onError(status.asRuntimeException());
         }
         subscriptions.ended(this, identification());
     }
@@ -126,10 +126,10 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     }
 
     private synchronized void drain() {
-        while (!ended && !queue.isEmpty() && answers.isReady()) answers.onNext(queue.poll());
+        while (!ended && !queue.isEmpty() && responses.isReady()) responses.onNext(queue.poll());
         if (!ended && closing && queue.isEmpty()) {
             ended = true;
-            answers.onCompleted();
+            responses.onCompleted();
         }
     }
 }

@@ -66,8 +66,8 @@ public final class LocationSubscriptions implements AutoCloseable {
     }
 
     /** Opens a stream for a client. Its first request identifies the client. */
-    public StreamObserver<KeepConnectedRequest> open(ServerCallStreamObserver<KeepConnectedResponse> answers) {
-        return new LocationSubscriber(this, answers, KelpPeerHeader.isCalling(), KelpPeerHeader.filerStore());
+    public StreamObserver<KeepConnectedRequest> open(ServerCallStreamObserver<KeepConnectedResponse> responses) {
+        return new LocationSubscriber(this, responses, KelpPeerHeader.isKelpCaller(), KelpPeerHeader.filerStore());
     }
 
     /** Sends a change to all subscribers. Returns quickly; changes must be passed in order. */
@@ -83,7 +83,7 @@ public final class LocationSubscriptions implements AutoCloseable {
 
     /** Starts the subscription once the client has identified itself. */
     void subscribed(LocationSubscriber subscriber, KeepConnectedRequest request) {
-        if (!leadership.leads()) {
+        if (!leadership.isLeader()) {
             Optional<ServerAddress> leader = leadership.leader();
             if (leader.isEmpty()) {
                 subscriber.end(NotLeader.status());

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * disconnect together, so announcements are debounced by one second. Thread-safe.
  */
 final class LockRingNotifier {
-    private static final Duration QUIET = Duration.ofSeconds(1);
+    private static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(1);
 
     private final InstantSource clock;
     private final Function<String, List<String>> filersOf;
@@ -58,7 +58,7 @@ final class LockRingNotifier {
 
     private void notifyWhenStable(String group, long change) {
         try {
-            TimeUnit.NANOSECONDS.sleep(QUIET.toNanos());
+            TimeUnit.NANOSECONDS.sleep(DEBOUNCE_DELAY.toNanos());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return;

@@ -13,70 +13,70 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class AssignWaitPolicyTest {
-    private static final AssignWaitPolicy RULE = AssignWaitPolicy.DEFAULT;
-    private static final Duration YOUNG = Duration.ofSeconds(5);
-    private static final Duration OLD = Duration.ofSeconds(10);
-    private static final AssignOptions WISH = new AssignOptions(
+    private static final AssignWaitPolicy POLICY = AssignWaitPolicy.DEFAULT;
+    private static final Duration NEW_LEADER_AGE = Duration.ofSeconds(5);
+    private static final Duration STABLE_LEADER_AGE = Duration.ofSeconds(10);
+    private static final AssignOptions OPTIONS = new AssignOptions(
             1, new LayoutKey(CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD),
             PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, 0);
-    private static final AssignWaitPolicy.Situation IMPOSSIBLE = new AssignWaitPolicy.Situation.Impossible(WISH, "no rack", true);
+    private static final AssignWaitPolicy.Situation IMPOSSIBLE = new AssignWaitPolicy.Situation.Impossible(OPTIONS, "no rack", true);
 
     @Test
-    void aYoungLeaderWaitsForServersNineSeconds() {
-        assertThat(RULE.next(IMPOSSIBLE, YOUNG, Duration.ofSeconds(1)))
+    void newLeaderWaitsNineSecondsForServers() {
+        assertThat(POLICY.next(IMPOSSIBLE, NEW_LEADER_AGE, Duration.ofSeconds(1)))
                 .isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(8), false));
-        assertThat(respond(IMPOSSIBLE, YOUNG, Duration.ofSeconds(9))).isInstanceOf(AssignOutcome.Refused.class);
+        assertThat(respond(IMPOSSIBLE, NEW_LEADER_AGE, Duration.ofSeconds(9))).isInstanceOf(AssignOutcome.Rejected.class);
     }
 
     @Test
-    void theFirstServerOfAClusterHasAMinuteToConnect() {
-        AssignWaitPolicy.Situation alone = new AssignWaitPolicy.Situation.NoServer(WISH, "no volume server");
-        assertThat(RULE.next(alone, OLD, Duration.ZERO)).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(9), false));
-        assertThat(respond(alone, OLD, Duration.ofSeconds(9))).isInstanceOf(AssignOutcome.Refused.class);
-        assertThat(respond(alone, Duration.ofMinutes(1), Duration.ZERO)).isInstanceOf(AssignOutcome.Refused.class);
+    void firstServerHasOneMinuteToConnect() {
+        AssignWaitPolicy.Situation alone = new AssignWaitPolicy.Situation.NoServer(OPTIONS, "no volume server");
+        assertThat(POLICY.next(alone, STABLE_LEADER_AGE, Duration.ZERO)).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(9), false));
+        assertThat(respond(alone, STABLE_LEADER_AGE, Duration.ofSeconds(9))).isInstanceOf(AssignOutcome.Rejected.class);
+        assertThat(respond(alone, Duration.ofMinutes(1), Duration.ZERO)).isInstanceOf(AssignOutcome.Rejected.class);
     }
 
     @Test
-    void anOldLeaderFailsAtOnceWithTheReason() {
-        assertThat(respond(IMPOSSIBLE, OLD, Duration.ZERO)).isEqualTo(new AssignOutcome.Refused(
+    void stableLeaderFailsFastWithReason() {
+        assertThat(respond(IMPOSSIBLE, STABLE_LEADER_AGE, Duration.ZERO)).isEqualTo(new AssignOutcome.Rejected(
                 "failed to find writable volumes for collection: replication:000 ttl: error: no rack"));
-        assertThat(respond(new AssignWaitPolicy.Situation.Impossible(WISH, "no dc", false), OLD, Duration.ZERO))
+        assertThat(respond(new AssignWaitPolicy.Situation.Impossible(OPTIONS, "no dc", false), STABLE_LEADER_AGE, Duration.ZERO))
                 .isEqualTo(new AssignOutcome.UnknownDataCenter("no dc"));
-        assertThat(respond(new AssignWaitPolicy.Situation.NoSlots(WISH, "all full"), OLD, Duration.ZERO))
-                .isInstanceOfSatisfying(AssignOutcome.Refused.class, refused -> assertThat(refused.reason())
+        assertThat(respond(new AssignWaitPolicy.Situation.NoSlots(OPTIONS, "all full"), STABLE_LEADER_AGE, Duration.ZERO))
+                .isInstanceOfSatisfying(AssignOutcome.Rejected.class, rejected -> assertThat(rejected.reason())
                         .contains("No writable volumes and no free volumes left for {").endsWith("all full"));
     }
 
     @Test
     void requestsWaitTenSecondsForGrowth() {
-        AssignWaitPolicy.Situation growing = new AssignWaitPolicy.Situation.Growing(WISH, new Growth.Result.Running());
-        assertThat(RULE.next(growing, OLD, Duration.ofSeconds(4))).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(6), false));
-        assertThat(respond(growing, OLD, Duration.ofSeconds(10))).isInstanceOfSatisfying(AssignOutcome.RetryLater.class,
+        AssignWaitPolicy.Situation growing = new AssignWaitPolicy.Situation.Growing(OPTIONS, new Growth.Result.Running());
+        assertThat(POLICY.next(growing, STABLE_LEADER_AGE, Duration.ofSeconds(4))).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(6), false));
+        assertThat(respond(growing, STABLE_LEADER_AGE, Duration.ofSeconds(10))).isInstanceOfSatisfying(AssignOutcome.RetryLater.class,
                 later -> assertThat(later.reason()).contains("volume growth in progress"));
     }
 
     @Test
-    void failedGrowthIsReportedAtOnceAndMayBeRetried() {
-        AssignWaitPolicy.Situation failed = new AssignWaitPolicy.Situation.Growing(WISH, new Growth.Result.Failed("a is full"));
-        assertThat(respond(failed, OLD, Duration.ZERO)).isInstanceOfSatisfying(AssignOutcome.RetryLater.class,
+    void failedGrowthIsImmediatelyRetryable() {
+        AssignWaitPolicy.Situation failed = new AssignWaitPolicy.Situation.Growing(OPTIONS, new Growth.Result.Failed("a is full"));
+        assertThat(respond(failed, STABLE_LEADER_AGE, Duration.ZERO)).isInstanceOfSatisfying(AssignOutcome.RetryLater.class,
                 later -> assertThat(later.reason()).endsWith("a is full"));
     }
 
     @Test
-    void requestsThatNeedASilentServerMayRetry() {
-        AssignWaitPolicy.Situation hindered = new AssignWaitPolicy.Situation.Unavailable(WISH, "b is silent");
-        assertThat(respond(hindered, OLD, Duration.ZERO)).isInstanceOfSatisfying(AssignOutcome.RetryLater.class,
+    void requestsNeedingSilentServerAreRetryable() {
+        AssignWaitPolicy.Situation unavailable = new AssignWaitPolicy.Situation.Unavailable(OPTIONS, "b is silent");
+        assertThat(respond(unavailable, STABLE_LEADER_AGE, Duration.ZERO)).isInstanceOfSatisfying(AssignOutcome.RetryLater.class,
                 later -> assertThat(later.reason()).endsWith("b is silent"));
-        assertThat(RULE.next(hindered, YOUNG, Duration.ZERO)).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(9), false));
+        assertThat(POLICY.next(unavailable, NEW_LEADER_AGE, Duration.ZERO)).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(9), false));
     }
 
     @Test
-    void aYoungLeaderRetriesGrowthWhenServersConnect() {
-        AssignWaitPolicy.Situation noSlots = new AssignWaitPolicy.Situation.Growing(WISH, new Growth.Result.NoSlots("full"));
-        assertThat(RULE.next(noSlots, YOUNG, Duration.ZERO)).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(9), true));
+    void newLeaderRetriesGrowthWhenServersConnect() {
+        AssignWaitPolicy.Situation noSlots = new AssignWaitPolicy.Situation.Growing(OPTIONS, new Growth.Result.NoSlots("full"));
+        assertThat(POLICY.next(noSlots, NEW_LEADER_AGE, Duration.ZERO)).isEqualTo(new AssignWaitPolicy.Step.Wait(Duration.ofSeconds(9), true));
     }
 
     private static AssignOutcome respond(AssignWaitPolicy.Situation situation, Duration leaderAge, Duration waited) {
-        return ((AssignWaitPolicy.Step.Respond) RULE.next(situation, leaderAge, waited)).outcome();
+        return ((AssignWaitPolicy.Step.Respond) POLICY.next(situation, leaderAge, waited)).outcome();
     }
 }

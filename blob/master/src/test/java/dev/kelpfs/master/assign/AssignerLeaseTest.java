@@ -55,7 +55,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch creationStarted = new CountDownLatch(1);
-    private final CountDownLatch mayCreate = new CountDownLatch(1);
+    private final CountDownLatch creationAllowed = new CountDownLatch(1);
     private volatile boolean lease = true;
     private LocalLog log;
     private LiveTopology topology;
@@ -75,7 +75,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
         VolumeGrower grower = new VolumeGrower(
                 GrowthSettings.DEFAULT, topology, new VolumeIds(log), volumeCreation,
                 () -> new GrowthReadiness.Facts(TIMEOUT, 0, false, TIMEOUT), ticker, random, threads);
-        FileKeys keys = new FileKeys(log, new SequentialKeys(), topology.largestCountedKey(), topology.changeSignal()::advance);
+        FileKeys keys = new FileKeys(log, new SequentialKeys(), topology.maxCountedKey(), topology.changeSignal()::advance);
         keys.start();
         assigner = new Assigner(topology, keys, grower, AssignWaitPolicy.DEFAULT, () -> Duration.ofMinutes(1), () -> lease, ticker, random,
                 new StripedRandom(random), () -> { });
@@ -93,7 +93,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
     }
 
     @Test
-    void nothingIsAssignedWithoutTheLease() throws Exception {
+    void doesNotAssignWithoutLease() throws Exception {
         assertThat(assigner.assign(options(""), () -> false)).isInstanceOf(AssignOutcome.Assigned.class);
         lease = false;
         assertThat(assigner.assignNow(options(""))).isEmpty();
@@ -103,11 +103,11 @@ class AssignerLeaseTest implements LiveTopology.Listener {
     }
 
     @Test
-    void aRequestThatOutlivesTheLeaseFails() throws Exception {
+    void failsRequestThatOutlivesLease() throws Exception {
         Future<AssignOutcome> waiting = threads.submit(() -> assigner.assign(options("new"), () -> false));
         assertThat(creationStarted.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         lease = false;
-        mayCreate.countDown();
+        creationAllowed.countDown();
         assertThat(waiting.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(new AssignOutcome.NotLeading());
     }
 
@@ -122,7 +122,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
         public void create(NodeLocation server, AllocateVolumeRequest request) throws IOException {
             creationStarted.countDown();
             try {
-                mayCreate.await();
+                creationAllowed.await();
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException();

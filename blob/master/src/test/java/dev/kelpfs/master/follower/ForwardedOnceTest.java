@@ -37,7 +37,7 @@ class ForwardedOnceTest {
     /** Timeout for waiting on probes, so that the test fails instead of hanging. */
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger requestsReceived = new AtomicInteger();
     /** Number of probes that the first leader will still respond to. */
     private final AtomicInteger probeResponses = new AtomicInteger();
 
@@ -53,10 +53,10 @@ class ForwardedOnceTest {
     }
 
     /** Accepts each request and closes the connection without responding. */
-    private void dieWhileAsked(ServerSocket leader) {
+    private void crashDuringRequest(ServerSocket leader) {
         while (true) {
             try (Socket connection = leader.accept()) {
-                if (connection.getInputStream().read() >= 0) asked.incrementAndGet();
+                if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
             } catch (IOException closed) {
                 if (leader.isClosed()) return;
             }
@@ -64,9 +64,9 @@ class ForwardedOnceTest {
     }
 
     /** Accepts a request and stalls while another master becomes the leader. */
-    private void pauseWhileAsked(ServerSocket leader, FollowingLog log, ServerAddress next) {
+    private void stallDuringRequest(ServerSocket leader, FollowerLog log, ServerAddress next) {
         try (Socket connection = leader.accept()) {
-            if (connection.getInputStream().read() >= 0) asked.incrementAndGet();
+            if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
             log.follow(next);
             while (connection.getInputStream().read() >= 0) { }
         } catch (IOException closed) {
@@ -76,41 +76,41 @@ class ForwardedOnceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/vol/grow?count=1", "/col/delete?collection=a"})
-    void requestsThatAreNotIdempotentAreSentOnce(String request) throws Exception {
-        HttpResponse<String> answer = ask(request, (leader, _) -> dieWhileAsked(leader));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(502);
-        assertThat(answer.body()).contains("the outcome of the request is unknown");
-        assertThat(asked).hasValue(1);
+    void sendsNonIdempotentRequestsOnce(String request) throws Exception {
+        HttpResponse<String> response = sendViaFollower(request, (leader, _) -> crashDuringRequest(leader));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(502);
+        assertThat(response.body()).contains("the outcome of the request is unknown");
+        assertThat(requestsReceived).hasValue(1);
     }
 
     /** Without cancellation, the follower would wait for the response until the timeout. */
     @ParameterizedTest
     @ValueSource(strings = {"/vol/vacuum", "/col/delete?collection=a"})
-    void requestsToAPausedLeaderAreCancelled(String request) throws Exception {
-        HttpResponse<String> answer = ask(request, (leader, log) -> pauseWhileAsked(leader, log, ServerAddress.parse("127.0.0.1:1")));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(502);
-        assertThat(answer.body()).contains("is no longer the leader", "the outcome of the request is unknown");
-        assertThat(asked).hasValue(1);
+    void cancelsRequestsToPausedLeader(String request) throws Exception {
+        HttpResponse<String> response = sendViaFollower(request, (leader, log) -> stallDuringRequest(leader, log, ServerAddress.parse("127.0.0.1:1")));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(502);
+        assertThat(response.body()).contains("is no longer the leader", "the outcome of the request is unknown");
+        assertThat(requestsReceived).hasValue(1);
     }
 
     /** The old leader has only transferred leadership, and an upload can take a long time. */
     @Test
-    void aRespondingFormerLeaderMayFinishARequest() throws Exception {
+    void letsResponsiveFormerLeaderFinishRequest() throws Exception {
         probeResponses.set(Integer.MAX_VALUE);
-        HttpResponse<String> answer = ask("/vol/grow?count=1", (leader, log) -> handOverWhileAsked(leader, log));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("done");
+        HttpResponse<String> response = sendViaFollower("/vol/grow?count=1", (leader, log) -> transferLeadershipDuringRequest(leader, log));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("done");
     }
 
     /** The leader stops in the middle of its response. Clients must not see this as an internal error. */
     @Test
-    void aTruncatedResponseIsRequestedAgain() throws Exception {
-        HttpResponse<String> answer = ask("/dir/assign", (leader, _) -> {
+    void retriesAfterTruncatedResponse() throws Exception {
+        HttpResponse<String> response = sendViaFollower("/dir/assign", (leader, _) -> {
             respond(leader, "Content-Length: 100\r\n\r\n{\"fid\":");
             respond(leader, "Content-Length: 4\r\n\r\ndone");
         });
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("done");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("done");
     }
 
     private static void respond(ServerSocket leader, String rest) {
@@ -124,9 +124,9 @@ class ForwardedOnceTest {
     }
 
     /** Accepts a request, transfers leadership, and responds after a few probes. */
-    private void handOverWhileAsked(ServerSocket leader, FollowingLog log) {
+    private void transferLeadershipDuringRequest(ServerSocket leader, FollowerLog log) {
         try (Socket connection = leader.accept()) {
-            if (connection.getInputStream().read() >= 0) asked.incrementAndGet();
+            if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
             log.follow(ServerAddress.parse("127.0.0.1:1"));
             long since = System.nanoTime();
             while (probeResponses.get() > Integer.MAX_VALUE - 3 && System.nanoTime() - since < MAX_NANOS) Thread.onSpinWait();
@@ -136,24 +136,24 @@ class ForwardedOnceTest {
         }
     }
 
-    private HttpResponse<String> ask(String request, BiConsumer<ServerSocket, FollowingLog> leading) throws Exception {
-        InetAddress here = InetAddress.getLoopbackAddress();
+    private HttpResponse<String> sendViaFollower(String request, BiConsumer<ServerSocket, FollowerLog> leaderBehavior) throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                ServerSocket leader = new ServerSocket(0, 50, here)) {
-            ServerAddress address = ServerAddress.parse(here.getHostAddress() + ":" + leader.getLocalPort());
-            FollowingLog log = new FollowingLog(address);
-            threads.execute(() -> leading.accept(leader, log));
+                ServerSocket leader = new ServerSocket(0, 50, loopback)) {
+            ServerAddress address = ServerAddress.parse(loopback.getHostAddress() + ":" + leader.getLocalPort());
+            FollowerLog log = new FollowerLog(address);
+            threads.execute(() -> leaderBehavior.accept(leader, log));
             LeaderTracker leaderTracker = new LeaderTracker(log, () -> address, Ticker.system());
-            LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowingLog.HOPEFUL, Ticker.system());
+            LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, Ticker.system());
             LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(leaderTracker, _ -> probeResponses.getAndDecrement() > 0,
                     threads, new InstantTicker());
-            try (HttpForwarder forward = new HttpForwarder(waitQueue, responseWaiter, FollowingLog.NEVER_LEADS, address, threads,
+            try (HttpForwarder forward = new HttpForwarder(waitQueue, responseWaiter, FollowerLog.NEVER_ELECTED, address, threads,
                     PeerHttpSettings.PLAIN);
-                    HttpServer follower = HttpServer.start(runtime, HttpServerOptions.on(List.of(new InetSocketAddress(here, 0))),
+                    HttpServer follower = HttpServer.start(runtime, HttpServerOptions.on(List.of(new InetSocketAddress(loopback, 0))),
                             Routes.builder().fallback(forward::forward).build());
                     HttpClient client = HttpClient.newHttpClient()) {
-                URI uri = URI.create("http://" + here.getHostAddress() + ":" + follower.port() + request);
+                URI uri = URI.create("http://" + loopback.getHostAddress() + ":" + follower.port() + request);
                 return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
             }
         } finally {

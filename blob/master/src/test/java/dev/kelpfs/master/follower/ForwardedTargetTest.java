@@ -21,12 +21,12 @@ class ForwardedTargetTest {
         "/x,&&a?=1&,/x?a?=1",
         "*,,/*",
     })
-    void whatAUriDoesNotAllowIsEncoded(String path, String query, String expected) {
+    void encodesIllegalUriCharacters(String path, String query, String expected) {
         assertThat(ForwardedTarget.of(path, query == null ? "" : query)).isEqualTo(expected);
     }
 
     @Test
-    void everyQueryIsAUriWithTheSameParameters() {
+    void preservesParametersOfAnyQuery() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {

@@ -22,6 +22,6 @@ class HttpForwarderTest {
         "false,/submit,false",
     })
     void onlyIdempotentRequestsAreRetried(boolean read, String path, boolean repeatable) {
-        assertThat(HttpForwarder.isRepeatable(read, path)).isEqualTo(repeatable);
+        assertThat(HttpForwarder.isIdempotent(read, path)).isEqualTo(repeatable);
     }
 }

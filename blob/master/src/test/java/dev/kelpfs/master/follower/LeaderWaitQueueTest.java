@@ -20,27 +20,27 @@ class LeaderWaitQueueTest {
     private static final int MANY = 1500;
     private static final int TIMEOUT_SECONDS = 60;
 
-    private final AtomicLong passed = new AtomicLong();
-    private final FollowingLog log = new FollowingLog(FIRST);
-    private final Ticker ticker = () -> System.nanoTime() + passed.get();
+    private final AtomicLong clockOffsetNanos = new AtomicLong();
+    private final FollowerLog log = new FollowerLog(FIRST);
+    private final Ticker ticker = () -> System.nanoTime() + clockOffsetNanos.get();
     private final LeaderTracker leaderTracker = new LeaderTracker(log, () -> FIRST, ticker);
-    private final LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowingLog.HOPEFUL, ticker);
+    private final LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, ticker);
 
-    private void pass(Duration time) {
-        passed.addAndGet(time.toNanos());
+    private void advanceClock(Duration time) {
+        clockOffsetNanos.addAndGet(time.toNanos());
     }
 
     /** For example, an assign request that waited for a new volume. */
     @Test
-    void timeAtALeaderDoesNotCountAsWaiting() throws Exception {
+    void timeSpentOnLeaderDoesNotCountAsWaiting() throws Exception {
         assertThat(waitQueue.atLeader(this::slowAtFirst)).isEqualTo(SECOND);
     }
 
-    private ServerAddress slowAtFirst(Leader leader) throws LeaderWaitQueue.NotDoneException {
+    private ServerAddress slowAtFirst(Leader leader) throws LeaderWaitQueue.RetryableException {
         if (leader.address().equals(FIRST)) {
-            pass(Duration.ofSeconds(5));
+            advanceClock(Duration.ofSeconds(5));
             log.follow(SECOND);
-            throw new LeaderWaitQueue.NotDoneException("it died", null);
+            throw new LeaderWaitQueue.RetryableException("it died", null);
         }
         return leader.address();
     }
@@ -48,25 +48,25 @@ class LeaderWaitQueueTest {
     @Test
     void retriesAreLimited() {
         assertThatThrownBy(() -> waitQueue.atLeader(leader -> {
-            pass(Duration.ofSeconds(5));
+            advanceClock(Duration.ofSeconds(5));
             log.follow(leader.address().equals(FIRST) ? SECOND : FIRST);
-            throw new LeaderWaitQueue.NotDoneException("it died, too", null);
+            throw new LeaderWaitQueue.RetryableException("it died, too", null);
         })).isInstanceOf(LeaderWaitQueue.NoLeaderException.class).hasMessageContaining("it died, too");
     }
 
     @Test
-    void requestsAtTheLeaderDoNotUseTheWaitLimit() throws Exception {
-        CountDownLatch there = new CountDownLatch(MANY);
+    void inFlightRequestsDoNotCountTowardsWaitLimit() throws Exception {
+        CountDownLatch arrived = new CountDownLatch(MANY);
         CountDownLatch done = new CountDownLatch(1);
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < MANY; i++) {
                 clients.submit(() -> waitQueue.atLeader(leader -> {
-                    there.countDown();
+                    arrived.countDown();
                     return done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 }));
             }
             try {
-                assertThat(there.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+                assertThat(arrived.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
                 assertThat(waitQueue.atLeader(Leader::address)).isEqualTo(FIRST);
             } finally {
                 done.countDown();

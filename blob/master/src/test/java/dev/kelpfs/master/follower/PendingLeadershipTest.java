@@ -29,38 +29,38 @@ import org.junit.jupiter.api.Test;
 /** Tests requests that a master receives between its election and the start of its term. */
 class PendingLeadershipTest {
     @Test
-    void requestsWaitForTheTermAndAreAnsweredLocally() throws Exception {
-        Beginning term = new Beginning(true);
-        assertThat(ask(term)).isEqualTo("as the leader");
+    void waitsForTermAndHandlesRequestsLocally() throws Exception {
+        PendingTerm term = new PendingTerm(true);
+        assertThat(send(term)).isEqualTo("as the leader");
     }
 
     @Test
-    void requestsAreForwardedIfTheTermDoesNotStart() throws Exception {
-        Beginning term = new Beginning(false);
-        assertThat(ask(term)).isEqualTo("by the leader");
+    void forwardsRequestsIfTermDoesNotStart() throws Exception {
+        PendingTerm term = new PendingTerm(false);
+        assertThat(send(term)).isEqualTo("by the leader");
     }
 
-    private static String ask(Beginning term) throws Exception {
-        InetAddress here = InetAddress.getLoopbackAddress();
+    private static String send(PendingTerm term) throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
-        HttpServerOptions anyPort = HttpServerOptions.on(List.of(new InetSocketAddress(here, 0)));
+        HttpServerOptions anyPort = HttpServerOptions.on(List.of(new InetSocketAddress(loopback, 0)));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 HttpServer leader = HttpServer.start(runtime, anyPort,
                         Routes.builder().fallback(exchange -> exchange.respond(Response.text(200, "by the leader"))).build())) {
-            ServerAddress address = ServerAddress.parse(here.getHostAddress() + ":" + leader.port());
-            LeaderTracker leaderTracker = new LeaderTracker(new FollowingLog(address), () -> address, Ticker.system());
-            LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowingLog.HOPEFUL, Ticker.system());
+            ServerAddress address = ServerAddress.parse(loopback.getHostAddress() + ":" + leader.port());
+            LeaderTracker leaderTracker = new LeaderTracker(new FollowerLog(address), () -> address, Ticker.system());
+            LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, Ticker.system());
             LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(leaderTracker, _ -> true, threads, Ticker.system());
             try (HttpForwarder forward = new HttpForwarder(waitQueue, responseWaiter, term, address, threads, PeerHttpSettings.PLAIN);
                     HttpServer elected = HttpServer.start(runtime, anyPort, Routes.builder().fallback(forward::forward).build());
                     HttpClient client = HttpClient.newHttpClient()) {
-                URI uri = URI.create("http://" + here.getHostAddress() + ":" + elected.port() + "/dir/assign");
-                CompletableFuture<HttpResponse<String>> answer =
+                URI uri = URI.create("http://" + loopback.getHostAddress() + ":" + elected.port() + "/dir/assign");
+                CompletableFuture<HttpResponse<String>> response =
                         client.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
                 term.awaitWaiting();
-                assertThat(answer).isNotDone();
+                assertThat(response).isNotDone();
                 term.end();
-                return answer.get(60, TimeUnit.SECONDS).body();
+                return response.get(60, TimeUnit.SECONDS).body();
             }
         } finally {
             runtime.close();
@@ -68,12 +68,12 @@ class PendingLeadershipTest {
     }
 
     /** A pending term; the test controls whether and when it starts. */
-    private static final class Beginning implements PendingLeadership {
+    private static final class PendingTerm implements PendingLeadership {
         private final boolean succeeds;
         private final CountDownLatch waiting = new CountDownLatch(1);
-        private final CountDownLatch over = new CountDownLatch(1);
+        private final CountDownLatch finished = new CountDownLatch(1);
 
-        Beginning(boolean succeeds) {
+        PendingTerm(boolean succeeds) {
             this.succeeds = succeeds;
         }
 
@@ -82,22 +82,22 @@ class PendingLeadershipTest {
         }
 
         void end() {
-            over.countDown();
+            finished.countDown();
         }
 
         @Override
         public boolean isTermStarting() {
-            return over.getCount() > 0;
+            return finished.getCount() > 0;
         }
 
         @Override
         public void await() throws InterruptedException {
             waiting.countDown();
-            over.await();
+            finished.await();
         }
 
         @Override
-        public boolean responds(Exchange exchange) {
+        public boolean tryRespond(Exchange exchange) {
             if (succeeds) exchange.respond(Response.text(200, "as the leader"));
             return succeeds;
         }

@@ -29,7 +29,7 @@ class GrowthPlanTest {
             new CandidateNode("a", "dc", "r1", "h1", 10), new CandidateNode("b", "dc", "r2", "h2", 10));
 
     @Test
-    void theRequestedNumberOfWritableVolumesIsKept() {
+    void maintainsRequestedWritableCount() {
         assertThat(plan(layout("000", 3, 0, 5, "r1", "r2"))).containsExactly(anywhere("000", 2));
         assertThat(plan(layout("000", 5, 0, 5, "r1", "r2"))).isEmpty();
         assertThat(plan(layout("000", 0, 0, 21, "r1", "r2"))).as("not enough free slots").isEmpty();
@@ -37,7 +37,7 @@ class GrowthPlanTest {
     }
 
     @Test
-    void twoVolumesAreAddedWhenTooManyAreCrowded() {
+    void addsTwoVolumesWhenTooManyAreCrowded() {
         // The threshold is 0.9 * 4 = 3.6. Two crowded volumes plus the two that will soon be crowded exceed it.
         assertThat(plan(layout("000", 4, 2, 4, "r1", "r2"))).containsExactly(anywhere("000", 2));
         assertThat(plan(layout("000", 4, 1, 4, "r1", "r2"))).isEmpty();
@@ -45,7 +45,7 @@ class GrowthPlanTest {
     }
 
     @Test
-    void everyRackGetsAVolumeWithRoom() {
+    void everyRackGetsVolumeWithFreeSpace() {
         assertThat(plan(layout("000", 1, 0, 0, "r1"))).containsExactly(in("000", "r2", 2));
         assertThat(plan(layout("000", 5, 0, 5, "r1"))).as("the rack's share of the requested count").containsExactly(in("000", "r2", 3));
         assertThat(plan(layout("001", 1, 0, 0, "r1"))).as("r2 has only one server").isEmpty();
@@ -73,38 +73,38 @@ class GrowthPlanTest {
      * collection.
      */
     @Test
-    void theLastRoomIsLeftToThoseWhoWait() {
+    void leavesLastSlotForWaitingRequests() {
         List<CandidateNode> rack = List.of(new CandidateNode("a", "dc", "r", "h1", 0), new CandidateNode("b", "dc", "r", "h2", 1));
         assertThat(GrowthPlan.stepsForCriticalServers(dependsOn(7, "000", "a"), rack, new SplittableRandom(1))).isEmpty();
     }
 
     @Test
-    void inRandomTopologiesExactlyTheAreasWithoutRoomGrow() {
+    void growsOnlyAreasWithoutCapacityInRandomTopologies() {
         Seed seed = Seed.announced("GrowthPlanTest");
         int steps = 0;
         for (int run = 0; run < 5000; run++) {
             RandomGenerator random = seed.derive(run).random();
             List<CandidateNode> candidates = candidates(random);
             ReplicaPlacement replication = new ReplicaPlacement(random.nextInt(2), random.nextInt(2), random.nextInt(2));
-            Set<Area> areasWithRoom = new HashSet<>();
-            for (CandidateNode candidate : candidates) if (random.nextInt(3) == 0) areasWithRoom.add(new Area(candidate.dataCenter(),
+            Set<Area> areasWithCapacity = new HashSet<>();
+            for (CandidateNode candidate : candidates) if (random.nextInt(3) == 0) areasWithCapacity.add(new Area(candidate.dataCenter(),
                     candidate.rack()));
-            LayoutCapacity layout = new LayoutCapacity(key(replication), 0, 0, 0, areasWithRoom, Set.of());
+            LayoutCapacity layout = new LayoutCapacity(key(replication), 0, 0, 0, areasWithCapacity, Set.of());
             Set<Area> planned = GrowthPlan.steps(layout, candidates, SETTINGS, random).stream()
                     .map(step -> new Area(step.constraints().dataCenter(), step.constraints().rack())).collect(Collectors.toSet());
             steps += planned.size();
             for (CandidateNode candidate : candidates) {
                 boolean byCenter = replication.otherRacks() > 0;
                 Area area = new Area(candidate.dataCenter(), byCenter ? "" : candidate.rack());
-                boolean hasRoom = areasWithRoom.stream().anyMatch(rack -> rack.dataCenter().equals(area.dataCenter())
+                boolean hasCapacity = areasWithCapacity.stream().anyMatch(rack -> rack.dataCenter().equals(area.dataCenter())
                         && (byCenter || rack.rack().equals(area.rack())));
                 PlacementConstraints constraints = new PlacementConstraints(replication, DiskType.HDD, area.dataCenter(), area.rack(), "");
                 boolean possible = PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen;
                 long free = candidates.stream().mapToLong(CandidateNode::availableSlots).filter(slots -> slots > 0).sum();
-                int copies = replication.copies();
+                int copies = replication.replicaCount();
                 boolean leavesHalf = 2L * Math.min(2, SETTINGS.volumesFor(copies)) * copies <= free;
-                assertThat(planned.contains(area)).as("%s in %s with capacity in %s", area, candidates, areasWithRoom)
-                        .isEqualTo(!hasRoom && possible && leavesHalf);
+                assertThat(planned.contains(area)).as("%s in %s with capacity in %s", area, candidates, areasWithCapacity)
+                        .isEqualTo(!hasCapacity && possible && leavesHalf);
             }
         }
         assertThat(steps).isGreaterThan(500);
@@ -142,10 +142,10 @@ class GrowthPlanTest {
         return new GrowthPlan.Step(new PlacementConstraints(ReplicaPlacement.parse(replication), DiskType.HDD, "dc", rack, ""), volumes);
     }
 
-    private static LayoutCapacity layout(String replication, int writable, int crowded, int wanted, String... roomyRacks) {
-        Set<Area> areasWithRoom = new HashSet<>();
-        for (String rack : roomyRacks) areasWithRoom.add(new Area("dc", rack));
-        return new LayoutCapacity(key(ReplicaPlacement.parse(replication)), writable, crowded, wanted, areasWithRoom, Set.of());
+    private static LayoutCapacity layout(String replication, int writable, int crowded, int wanted, String... racksWithCapacity) {
+        Set<Area> areasWithCapacity = new HashSet<>();
+        for (String rack : racksWithCapacity) areasWithCapacity.add(new Area("dc", rack));
+        return new LayoutCapacity(key(ReplicaPlacement.parse(replication)), writable, crowded, wanted, areasWithCapacity, Set.of());
     }
 
     private static LayoutKey key(ReplicaPlacement replication) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class GrowthRulesTest {
     @Test
-    void theBackoffOfAFailingServerDoublesUntilItSucceeds() {
+    void backoffDoublesUntilServerSucceeds() {
         AtomicLong nanos = new AtomicLong();
         ServerBackoff backoff = new ServerBackoff(nanos::get);
         assertThat(backoff.reason("a")).isEmpty();
@@ -30,13 +30,13 @@ class GrowthRulesTest {
     }
 
     @Test
-    void callsThatFailTogetherExcludeAServerOnce() {
+    void concurrentFailuresCountAsOneBackoff() {
         AtomicLong nanos = new AtomicLong();
         ServerBackoff backoff = new ServerBackoff(nanos::get);
-        long begun = nanos.get();
+        long startNanos = nanos.get();
         nanos.addAndGet(Duration.ofSeconds(10).toNanos());
         for (int call = 0; call < 7; call++) {
-            backoff.failed("a", begun, "no answer within 10 s");
+            backoff.failed("a", startNanos, "no answer within 10 s");
             nanos.incrementAndGet();
         }
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -44,7 +44,7 @@ class GrowthRulesTest {
     }
 
     @Test
-    void growthWaitsForMissingServersAndForNewServersOfAnAdoptingCluster() {
+    void growthWaitsForMissingServersAndDuringAdoption() {
         GrowthReadiness rule = GrowthReadiness.DEFAULT;
         assertThat(rule.untilReady(facts(1, 0, false, 0))).isEqualTo(Duration.ZERO);
         assertThat(rule.untilReady(facts(1, 2, false, 0))).isEqualTo(Duration.ofSeconds(1));
@@ -61,7 +61,7 @@ class GrowthRulesTest {
     }
 
     @Test
-    void settingsGiveVolumesByCopiesAndRejectInvalidValues() {
+    void mapsReplicaCountToVolumesAndRejectsInvalidSettings() {
         assertThat(List.of(1, 2, 3, 4, 9)).extracting(GrowthSettings.DEFAULT::volumesFor).containsExactly(7, 6, 3, 1, 1);
         assertThatThrownBy(() -> new GrowthSettings(0, 6, 3, 1, 0.9, false, false)).hasMessageContaining("copy_1");
         assertThatThrownBy(() -> new GrowthSettings(7, 6, 3, 1, 1.5, false, false)).hasMessageContaining("threshold");

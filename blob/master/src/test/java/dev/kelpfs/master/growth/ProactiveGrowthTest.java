@@ -53,7 +53,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     private ProactiveGrowth growth;
     /** True if no server has connected recently. */
     private volatile boolean settled = true;
-    private volatile Duration pause = Duration.ofMillis(20);
+    private volatile Duration checkInterval = Duration.ofMillis(20);
     /** Collections that have volumes on disconnected servers. */
     private volatile Set<String> absent = Set.of();
 
@@ -68,11 +68,11 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         ReplicatedVolumeCreation volumeCreation = new ReplicatedVolumeCreation(topology, new RecordingCreator(), ticker, () -> { },
                 () -> { });
         VolumeIds ids = new VolumeIds(log);
-        ids.seen(1);
+        ids.observe(1);
         grower = new VolumeGrower(
                 GrowthSettings.DEFAULT, topology, ids, volumeCreation, this::facts, ticker, random, threads);
         growth = new ProactiveGrowth(
-                GrowthSettings.DEFAULT, topology, grower, () -> true, 0, random, ticker, threads, () -> absent, () -> pause);
+                GrowthSettings.DEFAULT, topology, grower, () -> true, 0, random, ticker, threads, () -> absent, () -> checkInterval);
     }
 
     @AfterEach
@@ -84,7 +84,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     }
 
     @Test
-    void aRackWithoutAWritableVolumeGetsSomeOnce() throws Exception {
+    void growsRackWithoutWritableVolumeOnce() throws Exception {
         heartbeat("a", "r1", VolumeInformationMessage.newBuilder().setId(1).setVersion(3));
         heartbeat("b", "r2");
         heartbeat("c", "r3");
@@ -98,15 +98,15 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     }
 
     @Test
-    void volumesThatCameSinceTheCheckBeganCount() throws Exception {
+    void countsVolumesAddedDuringCheck() throws Exception {
         heartbeat("a", "r1", VolumeInformationMessage.newBuilder().setId(1).setVersion(3));
         heartbeat("b", "r2");
         heartbeat("c", "r3");
         Await.until("the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
-        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch othersAreDone = new CountDownLatch(1);
         ExecutorService late = Executors.newThreadPerTaskExecutor(task -> Thread.ofVirtual().unstarted(() -> {
-            begun.countDown();
+            started.countDown();
             try {
                 if (othersAreDone.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) task.run();
             } catch (InterruptedException closed) {
@@ -115,9 +115,9 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         }));
         growth.close();
         growth = new ProactiveGrowth(GrowthSettings.DEFAULT, topology, grower, () -> true, 0, new SplittableRandom(1), Ticker.system(),
-                late, () -> absent, () -> pause);
+                late, () -> absent, () -> checkInterval);
         growth.start();
-        assertThat(begun.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         heartbeat("b", "r2", VolumeInformationMessage.newBuilder().setId(2).setVersion(3));
         Await.until("a client has obtained a volume in the meantime", TIMEOUT, () -> topology.writable(KEY).size() == 2);
         othersAreDone.countDown();
@@ -126,8 +126,8 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     }
 
     @Test
-    void aNewServerGetsVolumesOfLayoutsOnASingleServer() throws Exception {
-        pause = TIMEOUT.multipliedBy(10);
+    void spreadsSingleServerLayoutsToNewServer() throws Exception {
+        checkInterval = TIMEOUT.multipliedBy(10);
         heartbeat("a", "r", VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
                 VolumeInformationMessage.newBuilder().setId(2).setVersion(3));
         Await.until("the volumes are writable", TIMEOUT, () -> topology.writable(KEY).size() == 2);
@@ -139,8 +139,8 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     }
 
     @Test
-    void collectionsWithMissingServersDoNotGrowWhenAServerConnects() throws Exception {
-        pause = TIMEOUT.multipliedBy(10);
+    void skipsCollectionsWithMissingServersOnJoin() throws Exception {
+        checkInterval = TIMEOUT.multipliedBy(10);
         absent = Set.of("");
         heartbeat("a", "r", VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
                 VolumeInformationMessage.newBuilder().setId(2).setVersion(3), pictures(3), pictures(4),
@@ -176,23 +176,23 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     }
 
     @Test
-    void volumesAreSpreadOverServersThatAreStartedTogether() throws Exception {
+    void spreadsVolumesAcrossServersStartedTogether() throws Exception {
         settled = false;
         heartbeat("a", "r");
-        Growth begun = grower.grow(new GrowthRequest(KEY, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false));
+        Growth started = grower.grow(new GrowthRequest(KEY, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false));
         Await.until("the requester can write", TIMEOUT, () -> topology.writable(KEY).size() == 1);
-        Await.until("new requests no longer wait for the remaining volumes", TIMEOUT, () -> grower.findRunning(begun.request()).isEmpty());
-        assertThat(begun.isDone()).isFalse();
+        Await.until("new requests no longer wait for the remaining volumes", TIMEOUT, () -> grower.findRunning(started.request()).isEmpty());
+        assertThat(started.isDone()).isFalse();
         for (String id : List.of("b", "c", "d", "e")) heartbeat(id, "r");
         settled = true;
         topology.changeSignal().advance();
-        assertThat(begun.await(TIMEOUT.toSeconds())).isEqualTo(new Growth.Result.Grown(7, 7, ""));
+        assertThat(started.await(TIMEOUT.toSeconds())).isEqualTo(new Growth.Result.Grown(7, 7, ""));
         assertThat(Set.copyOf(createdOn)).as("not all volumes are on the first server").hasSizeGreaterThan(1);
     }
 
     /** Many buckets hold only a few files. If each got several volumes, a few buckets would use up all slots. */
     @Test
-    void aNamedCollectionBeginsWithOneVolumeAndGetsMoreWhenItIsUsed() throws Exception {
+    void namedCollectionStartsWithOneVolumeAndGrowsOnUse() throws Exception {
         for (String id : List.of("a", "b", "c")) heartbeat(id, "r");
         LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
         GrowthRequest request = new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class FileKeysTest {
     private static final Path DIRECTORY = Path.of("/mdir/m1/kelp");
-    private static final long LARGEST = Long.MAX_VALUE - (1L << 40);
+    private static final long MAX_KEY = Long.MAX_VALUE - (1L << 40);
 
     @Test
     void keysAreConsecutiveAcrossBlocks() throws Exception {
@@ -44,31 +44,31 @@ class FileKeysTest {
     }
 
     @Test
-    void aReportedKeyAboveTheMarkDiscardsTheBlocks() throws Exception {
+    void reportedKeyAboveHighWaterMarkDiscardsBlocks() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
             FileKeys keys = keys(log);
             assertThat(await(keys, 1).getAsLong()).isEqualTo(1);
-            keys.seen(1);
+            keys.observe(1);
             assertThat(await(keys, 1).getAsLong()).isEqualTo(2);
-            keys.seen(1_000_000);
+            keys.observe(1_000_000);
             assertThat(await(keys, 1).getAsLong()).isGreaterThan(1_000_000L + (1L << 32));
         }
     }
 
     /** A master that lost its state reserves the first keys again before a volume server reports them as used. */
     @Test
-    void aReportedKeyThatIsReservedAgainIsNotGivenOut() throws Exception {
+    void doesNotAllocateReportedKeyThatWasReservedAgain() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
             FileKeys keys = keys(log);
             assertThat(await(keys, 1).getAsLong()).isEqualTo(1);
-            keys.seen(30);
+            keys.observe(30);
             assertThat(await(keys, 1).getAsLong()).isGreaterThan(1L << 32);
         }
     }
 
     /** After a crash truncated the log, some keys are reserved below the skipped range. */
     @Test
-    void keysBelowAReportedOneAreNotGivenOutAfterOthersWereSkipped() throws Exception {
+    void doesNotAllocateBelowReportedKeyAfterSkip() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
             FileKeys keys = keys(log);
             assertThat(await(keys, 1).getAsLong()).isEqualTo(1);
@@ -76,23 +76,23 @@ class FileKeysTest {
             // Consume keys until the next block is reserved, which raises the high-water mark.
             for (long key = 1; key < 90_000; key = await(keys, 1000).getAsLong()) continue;
             Await.until("the next keys are reserved", Duration.ofSeconds(60), () -> log.read(MasterState::highestKey) > 1L << 32);
-            keys.seen(2_000_000_000L);
+            keys.observe(2_000_000_000L);
             assertThat(await(keys, 1).getAsLong()).isGreaterThan(2_000_000_000L);
         }
     }
 
     @Test
-    void aKeyThatIsTooLargeIsIgnored() throws Exception {
+    void ignoresOutOfRangeKey() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
             FileKeys keys = keys(log);
-            keys.seen(-1);
-            keys.seen(Long.MAX_VALUE);
+            keys.observe(-1);
+            keys.observe(Long.MAX_VALUE);
             assertThat(await(keys, 1).getAsLong()).isEqualTo(1);
         }
     }
 
     @Test
-    void theNumberOfKeysIsLimited() throws Exception {
+    void limitsKeyCount() throws Exception {
         try (LocalLog log = open(new MemoryDisk())) {
             FileKeys keys = keys(log);
             assertThatThrownBy(() -> keys.take(FileKeys.MAX_COUNT + 1)).isInstanceOf(IllegalArgumentException.class);
@@ -101,36 +101,36 @@ class FileKeysTest {
     }
 
     @Test
-    void noKeyIsGivenOutTwiceAfterCrashes() throws Exception {
-        noneIsGivenTwice(_ -> new SequentialKeys());
+    void keysAreUniqueAcrossCrashes() throws Exception {
+        assertKeysAreUnique(_ -> new SequentialKeys());
     }
 
     @Test
-    void noKeyIsGivenOutTwiceWhenTheClockJumps() throws Exception {
+    void keysAreUniqueAcrossClockJumps() throws Exception {
         Instant start = Instant.parse("2026-12-18T00:00:00Z");
         // Each clock reading is a random instant within one hour, so time goes backward as often as forward.
-        noneIsGivenTwice(random -> new SnowflakeKeys(random.nextInt(1024), () -> start.plusMillis(random.nextInt(3_600_000))));
+        assertKeysAreUnique(random -> new SnowflakeKeys(random.nextInt(1024), () -> start.plusMillis(random.nextInt(3_600_000))));
     }
 
-    private static void noneIsGivenTwice(Function<RandomGenerator, Numbering> numberings) throws Exception {
+    private static void assertKeysAreUnique(Function<RandomGenerator, Numbering> numberings) throws Exception {
         Seed seed = Seed.announced("FileKeysTest");
         for (int run = 0; run < 150; run++) {
             RandomGenerator random = seed.derive(run).random();
             MemoryDisk disk = new MemoryDisk();
             long highest = 0;
-            for (int life = 0; life < 4; life++) {
+            for (int incarnation = 0; incarnation < 4; incarnation++) {
                 FaultyDisk faulty = new FaultyDisk(disk, FaultPlan.crashAt(random.nextInt(1, 25), random.nextInt(120)));
-                highest = live(faulty, numberings.apply(random), highest, random);
+                highest = runUntilCrash(faulty, numberings.apply(random), highest, random);
                 disk = random.nextBoolean() ? faulty.afterProcessDeath() : faulty.afterPowerLoss(PowerLossChoices.random(random));
             }
         }
     }
 
-    private static long live(Disk disk, Numbering numbering, long highestBefore, RandomGenerator random) throws InterruptedException {
+    private static long runUntilCrash(Disk disk, Numbering numbering, long highestBefore, RandomGenerator random) throws InterruptedException {
         long highest = highestBefore;
         Semaphore refilled = new Semaphore(0);
         try (LocalLog log = open(disk)) {
-            FileKeys keys = new FileKeys(log, numbering, LARGEST, refilled::release);
+            FileKeys keys = new FileKeys(log, numbering, MAX_KEY, refilled::release);
             log.onLeadership(leadership -> {
                 if (leadership instanceof Leadership.Failed) refilled.release();
             });
@@ -153,7 +153,7 @@ class FileKeysTest {
     }
 
     private static FileKeys keys(LocalLog log) {
-        FileKeys keys = new FileKeys(log, new SequentialKeys(), LARGEST, () -> { });
+        FileKeys keys = new FileKeys(log, new SequentialKeys(), MAX_KEY, () -> { });
         keys.start();
         return keys;
     }

@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
 class SnowflakeKeysTest {
-    private static final Instant MOMENT = Instant.parse("2026-12-18T00:00:00Z");
+    private static final Instant START = Instant.parse("2026-12-18T00:00:00Z");
     /** 508,717,025,343 ms after the snowflake epoch, node 5, sequence 0. */
     private static final long FIRST = 2_133_713_854_264_266_752L;
     private static final long MILLI = 1L << 22;
 
-    private Instant now = MOMENT;
+    private Instant now = START;
     private final SnowflakeKeys keys = new SnowflakeKeys(5, () -> now);
 
     private Numbering.Block nextBlock(long mark) {
@@ -27,19 +27,19 @@ class SnowflakeKeysTest {
     }
 
     @Test
-    void aKeyContainsTimeNodeAndStep() {
+    void keyEncodesTimeNodeAndSequence() {
         Numbering.Block block = nextBlock(0);
         assertThat(block.take(1)).isEqualTo(FIRST);
         assertThat(block.take(3)).isEqualTo(FIRST + 1);
         assertThat(block.take(1)).isEqualTo(FIRST + 4);
-        now = MOMENT.plusMillis(7);
+        now = START.plusMillis(7);
         assertThat(block.take(1)).isEqualTo(FIRST + 7 * MILLI);
-        now = MOMENT.minusSeconds(3600);
+        now = START.minusSeconds(3600);
         assertThat(block.take(1)).as("clock was set back").isEqualTo(FIRST + 7 * MILLI + 1);
     }
 
     @Test
-    void keysThatDoNotFitIntoAMillisecondBeginInTheNext() {
+    void rangeThatDoesNotFitStartsInNextMillisecond() {
         Numbering.Block block = nextBlock(0);
         assertThat(block.take(4000)).isEqualTo(FIRST);
         assertThat(block.take(97)).isEqualTo(FIRST + MILLI);
@@ -49,22 +49,22 @@ class SnowflakeKeysTest {
     }
 
     @Test
-    void aBlockEndsWithItsSecondAndTheNextIsAboveTheMark() {
+    void blockExpiresAfterOneSecondAndNextStartsAboveMark() {
         Numbering.Block block = nextBlock(0);
-        now = MOMENT.plusMillis(999);
+        now = START.plusMillis(999);
         assertThat(block.take(1)).isEqualTo(FIRST + 999 * MILLI);
-        now = MOMENT.plusMillis(1000);
-        assertThat(block.take(1)).isEqualTo(Numbering.Block.USED_UP);
-        now = MOMENT;
+        now = START.plusMillis(1000);
+        assertThat(block.take(1)).isEqualTo(Numbering.Block.EXHAUSTED);
+        now = START;
         long mark = keys.floor(0) + keys.blockKeys();
         assertThat(nextBlock(mark).take(1)).isEqualTo(FIRST + 1000 * MILLI);
     }
 
     @Test
-    void theNextBlockIsRequestedOnce() {
+    void requestsNextBlockOnce() {
         Numbering.Block block = nextBlock(0);
         assertThat(block.shouldFetchNext(block.take(1), 1)).isFalse();
-        now = MOMENT.plusMillis(600);
+        now = START.plusMillis(600);
         assertThat(block.shouldFetchNext(block.take(1), 1)).isTrue();
         assertThat(block.shouldFetchNext(block.take(1), 1)).isFalse();
     }
@@ -86,11 +86,11 @@ class SnowflakeKeysTest {
             }));
         }
         for (Thread taker : takers) assertThat(taker.join(Duration.ofSeconds(60))).isTrue();
-        assertThat(seen).hasSize(4 * 20_000 * 2).doesNotContain(Numbering.Block.USED_UP);
+        assertThat(seen).hasSize(4 * 20_000 * 2).doesNotContain(Numbering.Block.EXHAUSTED);
     }
 
     @Test
-    void theDefaultNodeNumberIsAHashOfTheName() {
+    void defaultNodeIdIsHashOfName() {
         assertThat(SnowflakeKeys.of(0, "localhost:9333", InstantSource.system()).node()).isEqualTo(934);
         assertThat(SnowflakeKeys.of(7, "localhost:9333", InstantSource.system()).node()).isEqualTo(7);
         assertThatThrownBy(() -> new SnowflakeKeys(1024, InstantSource.system())).hasMessageContaining("between 0 and 1023, got 1024");

@@ -17,7 +17,7 @@ class AdminLocksTest {
             nanos::get, InstantSource.fixed(Instant.ofEpochSecond(100, 5)), new SplittableRandom(7), term::get);
 
     @Test
-    void aLockIsHeldUntilItIsReleasedByItsHolder() {
+    void lockIsHeldUntilHolderReleasesIt() {
         AdminLocks.Outcome.Leased first = leased("shell", 0, 0);
         assertThat(first.token()).isPositive();
         assertThat(first.sinceEpochNanos()).isEqualTo(100_000_000_005L);
@@ -33,24 +33,24 @@ class AdminLocksTest {
     }
 
     @Test
-    void aLeaseLastsTenSecondsAndEachRenewalGivesANewToken() {
+    void leaseLastsTenSecondsAndRenewalRotatesToken() {
         AdminLocks.Outcome.Leased first = leased("shell", 0, 0);
-        pass(Duration.ofSeconds(9));
+        advanceClock(Duration.ofSeconds(9));
         AdminLocks.Outcome.Leased second = leased("shell", first.token(), first.sinceEpochNanos());
         assertThat(second.token()).isNotEqualTo(first.token());
-        pass(Duration.ofSeconds(10).minusNanos(1));
+        advanceClock(Duration.ofSeconds(10).minusNanos(1));
         assertThat(locks.holders()).hasSize(1);
-        pass(Duration.ofNanos(1));
+        advanceClock(Duration.ofNanos(1));
         assertThat(locks.holders()).isEmpty();
         assertThat(locks.lease("shell", "other", "", 0, 0)).isInstanceOf(AdminLocks.Outcome.Leased.class);
     }
 
     @Test
-    void aHolderThatMissedAResponseKeepsTheLock() {
+    void holderKeepsLockAfterLostResponse() {
         AdminLocks.Outcome.Leased first = leased("shell", 0, 0);
         leased("shell", first.token(), first.sinceEpochNanos());
         AdminLocks.Outcome.Leased third = leased("shell", first.token(), first.sinceEpochNanos());
-        pass(Duration.ofSeconds(9));
+        advanceClock(Duration.ofSeconds(9));
         AdminLocks.Outcome.Leased fourth = leased("shell", third.token(), third.sinceEpochNanos());
         // Older tokens are invalid once the client has received a newer one.
         assertThat(locks.lease("shell", "me", "", first.token(), first.sinceEpochNanos())).isInstanceOf(AdminLocks.Outcome.Held.class);
@@ -65,15 +65,15 @@ class AdminLocksTest {
 
     /** This lets a client on a slow machine continue its work, and detect when it must stop. */
     @Test
-    void anExpiredLeaseIsRenewedUnlessSomebodyElseHadTheLock() {
+    void renewsExpiredLeaseUnlessLockChangedHands() {
         AdminLocks.Outcome.Leased first = leased("shell", 0, 0);
-        pass(Duration.ofMinutes(5));
+        advanceClock(Duration.ofMinutes(5));
         assertThat(locks.isHeld("shell", first)).isFalse();
         AdminLocks.Outcome.Leased second = leased("shell", first.token(), first.sinceEpochNanos());
         assertThat(second.continues(first)).isTrue();
         assertThat(locks.isHeld("shell", second)).isTrue();
 
-        pass(Duration.ofSeconds(10));
+        advanceClock(Duration.ofSeconds(10));
         AdminLocks.Outcome.Leased other = (AdminLocks.Outcome.Leased) locks.lease("shell", "other", "", 0, 0);
         assertThat(other.continues(second)).isFalse();
         assertThat(locks.isHeld("shell", second)).isFalse();
@@ -82,7 +82,7 @@ class AdminLocksTest {
     }
 
     @Test
-    void locksAreIndependentAndANewTermReleasesThem() {
+    void locksAreIndependentAndReleasedByNewTerm() {
         leased("shell", 0, 0);
         leased("admin-server", 0, 0);
         assertThat(locks.holders()).extracting(AdminLocks.Holder::name).containsExactly("admin-server", "shell");
@@ -92,10 +92,10 @@ class AdminLocksTest {
     }
 
     @Test
-    void theNumberOfLocksAndTheLengthOfTextsAreLimited() {
+    void limitsLockCountAndTextLength() {
         for (int i = 0; i < 1000; i++) leased("lock" + i, 0, 0);
         assertThat(locks.lease("one more", "me", "", 0, 0)).isEqualTo(new AdminLocks.Outcome.TooMany(1000));
-        pass(Duration.ofSeconds(10));
+        advanceClock(Duration.ofSeconds(10));
         assertThat(locks.lease("one more", "me", "x".repeat(1 << 20), 0, 0)).isInstanceOf(AdminLocks.Outcome.Leased.class);
         assertThat(locks.holder("one more").orElseThrow().message()).hasSize(1024);
         assertThatThrownBy(() -> locks.lease("x".repeat(257), "me", "", 0, 0)).hasMessageContaining("at most 256 characters");
@@ -105,7 +105,7 @@ class AdminLocksTest {
         return (AdminLocks.Outcome.Leased) locks.lease(name, "me", "moving volumes", token, since);
     }
 
-    private void pass(Duration time) {
+    private void advanceClock(Duration time) {
         nanos.addAndGet(time.toNanos());
     }
 }

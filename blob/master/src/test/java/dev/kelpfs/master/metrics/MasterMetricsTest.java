@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class MasterMetricsTest {
     @Test
-    void metricsHaveTheNamesThatDashboardsExpect() throws Exception {
+    void exportsMetricNamesThatDashboardsExpect() throws Exception {
         PrometheusRegistry registry = new PrometheusRegistry();
         MasterMetrics metrics = new MasterMetrics(registry, Instant.ofEpochSecond(5));
         metrics.watch(() -> true, () -> List.of(new LayoutUse(

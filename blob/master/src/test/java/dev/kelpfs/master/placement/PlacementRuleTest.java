@@ -16,11 +16,11 @@ class PlacementRuleTest {
     private static final RandomGenerator ANY = new SplittableRandom(1);
 
     @Test
-    void placementsOfRandomTopologiesAreValidAndFoundWheneverPossible() {
+    void findsValidPlacementWheneverOneExists() {
         Seed seed = Seed.announced("PlacementRuleTest");
         int chosen = 0;
-        int refused = 0;
-        int hindered = 0;
+        int rejected = 0;
+        int unavailable = 0;
         for (int run = 0; run < 20_000; run++) {
             RandomGenerator random = seed.derive(run).random();
             List<CandidateNode> candidates = topology(random);
@@ -31,30 +31,30 @@ class PlacementRuleTest {
                     assertFits(servers, constraints);
                 }
                 case PlacementResult.Impossible(var reason) -> {
-                    refused++;
-                    assertThat(exists(emptied(candidates), constraints)).as(reason + " in " + candidates).isFalse();
+                    rejected++;
+                    assertThat(exists(withFreeSlots(candidates), constraints)).as(reason + " in " + candidates).isFalse();
                 }
                 case PlacementResult.NoSlots(var reason) -> {
-                    refused++;
+                    rejected++;
                     assertThat(exists(candidates, constraints)).as(reason + " in " + candidates).isFalse();
-                    assertThat(exists(answering(candidates), constraints)).as(reason + " in " + candidates).isFalse();
-                    assertThat(exists(emptied(candidates), constraints)).as(reason + " in " + candidates).isTrue();
+                    assertThat(exists(allResponsive(candidates), constraints)).as(reason + " in " + candidates).isFalse();
+                    assertThat(exists(withFreeSlots(candidates), constraints)).as(reason + " in " + candidates).isTrue();
                 }
                 case PlacementResult.Unavailable(var reason) -> {
-                    hindered++;
+                    unavailable++;
                     assertThat(exists(candidates, constraints)).as(reason + " in " + candidates).isFalse();
-                    assertThat(exists(answering(candidates), constraints)).as(reason + " in " + candidates).isTrue();
+                    assertThat(exists(allResponsive(candidates), constraints)).as(reason + " in " + candidates).isTrue();
                 }
             }
         }
         // Every kind of result must be well covered.
         assertThat(chosen).isGreaterThan(500);
-        assertThat(refused).isGreaterThan(500);
-        assertThat(hindered).isGreaterThan(50);
+        assertThat(rejected).isGreaterThan(500);
+        assertThat(unavailable).isGreaterThan(50);
     }
 
     @Test
-    void aFailureSaysWhatIsMissingAndWhatToDo() {
+    void failureReportsCauseAndRemedy() {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(List.of(), "000")).contains("no volume server is connected");
         assertThat(reason(one, "001")).isEqualTo("replication 001 needs 2 servers in one rack, 1 is known; start another volume server");
@@ -65,7 +65,7 @@ class PlacementRuleTest {
     }
 
     @Test
-    void anUnknownConstraintIsNamed() {
+    void reportsUnknownConstraint() {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(one, new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "dc9", "", "")))
                 .contains("data center dc9 not found in topology");
@@ -76,7 +76,7 @@ class PlacementRuleTest {
     }
 
     @Test
-    void failuresNameTheDiskTypeUnlessItIsHardDisk() {
+    void failureIncludesDiskTypeUnlessHdd() {
         ReplicaPlacement twoRacks = ReplicaPlacement.parse("010");
         PlacementConstraints onSsd = new PlacementConstraints(twoRacks, new DiskType("ssd"), "", "", "");
         assertThat(reason(List.of(), onSsd)).isEqualTo("no volume server with ssd disks is connected; start one with -disk=ssd");
@@ -86,7 +86,7 @@ class PlacementRuleTest {
     }
 
     @Test
-    void fullServersAndMissingServersGiveDifferentFailures() {
+    void distinguishesFullFromMissingServers() {
         List<CandidateNode> full = List.of(new CandidateNode("a", "dc1", "r1", "h1", 0));
         assertThat(PlacementRule.choose(full, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), ANY))
                 .isInstanceOf(PlacementResult.NoSlots.class);
@@ -95,20 +95,20 @@ class PlacementRuleTest {
     }
 
     @Test
-    void silentServersAndThoseInMaintenanceAreNamed() {
+    void reportsSilentAndMaintenanceServers() {
         CandidateNode silent = new CandidateNode("b", "dc1", "r1", "h2", 5, new UnavailabilityReason.Silent(Duration.ofSeconds(20)));
-        CandidateNode resting = new CandidateNode("c", "dc1", "r1", "h2", 5, new UnavailabilityReason.Maintenance());
+        CandidateNode inMaintenance = new CandidateNode("c", "dc1", "r1", "h2", 5, new UnavailabilityReason.Maintenance());
         PlacementConstraints constraints = PlacementConstraints.anywhere(ReplicaPlacement.parse("001"));
         assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), silent), constraints, ANY))
                 .isEqualTo(new PlacementResult.Unavailable(
                 "volume server b has not sent a heartbeat for 20 s; if it is down, restart or replace it"));
-        assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), resting), constraints, ANY))
-                .isInstanceOfSatisfying(PlacementResult.NoSlots.class, refused -> assertThat(refused.reason())
+        assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), inMaintenance), constraints, ANY))
+                .isInstanceOfSatisfying(PlacementResult.NoSlots.class, rejected -> assertThat(rejected.reason())
                         .contains("in maintenance: c"));
     }
 
     @Test
-    void copiesOnOneRackGoToDifferentHostsWhereTheyCan() {
+    void prefersDistinctHostsWithinRack() {
         List<CandidateNode> candidates = List.of(
                 new CandidateNode("a", "dc", "r", "h1", 100), new CandidateNode("b", "dc", "r", "h1", 100),
                         new CandidateNode("c", "dc", "r", "h2", 1));
@@ -161,7 +161,7 @@ class PlacementRuleTest {
         ReplicaPlacement replication = constraints.replication();
         CandidateNode main = servers.getFirst();
         assertThat(constraints.admits(main)).isTrue();
-        assertThat(servers).hasSize(replication.copies()).doesNotHaveDuplicates().allMatch(PlacementRuleTest::isFree);
+        assertThat(servers).hasSize(replication.replicaCount()).doesNotHaveDuplicates().allMatch(PlacementRuleTest::isFree);
         List<CandidateNode> sameRack = new ArrayList<>();
         List<CandidateNode> sameCenter = new ArrayList<>();
         List<CandidateNode> elsewhere = new ArrayList<>();
@@ -195,13 +195,13 @@ class PlacementRuleTest {
     }
 
     /** Returns the candidates as they would be if all unresponsive servers had recovered. */
-    private static List<CandidateNode> answering(List<CandidateNode> candidates) {
+    private static List<CandidateNode> allResponsive(List<CandidateNode> candidates) {
         return candidates.stream().map(candidate -> candidate.unavailability() instanceof UnavailabilityReason.Maintenance ? candidate
                 : new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), candidate.freeSlots()))
                 .toList();
     }
 
-    private static List<CandidateNode> emptied(List<CandidateNode> candidates) {
+    private static List<CandidateNode> withFreeSlots(List<CandidateNode> candidates) {
         return candidates.stream().map(candidate -> new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(),
                 candidate.host(), 1)).toList();
     }

@@ -32,7 +32,7 @@ class EarlyPingsTest {
 
     /** Without the retry, a dead server would be considered up for a minute. */
     @Test
-    void aPingThatFailsHereIsSentAgain() throws Exception {
+    void retriesPingAfterLocalFailure() throws Exception {
         AtomicInteger pings = new AtomicInteger();
         RpcChannels channels = new RpcChannels(server -> {
             if (pings.incrementAndGet() == 1) throw new IllegalStateException("no memory for a channel");
@@ -54,7 +54,7 @@ class EarlyPingsTest {
         private Consumer<Leadership> listener = _ -> { };
 
         LeaderlessLog() throws Exception {
-            state.apply(1, StateCommands.changesOfRegistry(ChangeRegistry.newBuilder().addNodes(NODE).build()).getFirst());
+            state.apply(1, StateCommands.splitRegistryChange(ChangeRegistry.newBuilder().addNodes(NODE).build()).getFirst());
         }
 
         void loseLeader() {

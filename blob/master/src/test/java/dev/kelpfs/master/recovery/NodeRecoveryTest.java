@@ -11,9 +11,9 @@ class NodeRecoveryTest {
      * for several seconds.
      */
     @Test
-    void serversOfALargeClusterMayBeSilentForLonger() {
-        assertThat(NodeRecovery.longestSilence(3)).isLessThan(Duration.ofMillis(2_100));
-        assertThat(NodeRecovery.longestSilence(100)).isEqualTo(Duration.ofSeconds(5));
-        assertThat(NodeRecovery.longestSilence(10_000)).isEqualTo(Duration.ofSeconds(30));
+    void silenceTimeoutGrowsWithClusterSize() {
+        assertThat(NodeRecovery.silenceTimeout(3)).isLessThan(Duration.ofMillis(2_100));
+        assertThat(NodeRecovery.silenceTimeout(100)).isEqualTo(Duration.ofSeconds(5));
+        assertThat(NodeRecovery.silenceTimeout(10_000)).isEqualTo(Duration.ofSeconds(30));
     }
 }

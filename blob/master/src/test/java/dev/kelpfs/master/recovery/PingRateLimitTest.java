@@ -11,7 +11,7 @@ class PingRateLimitTest {
     private final PingRateLimit rateLimit = new PingRateLimit(2, Duration.ofMillis(500));
 
     @Test
-    void aServerIsPingedOnceAtATimeAndNotTooOften() {
+    void limitsPingConcurrencyAndRatePerServer() {
         assertThat(rateLimit.tryStart("a", 0)).isTrue();
         assertThat(rateLimit.tryStart("a", MIN_INTERVAL - 1)).as("ping is in flight").isFalse();
         assertThat(rateLimit.tryStart("a", 10 * MIN_INTERVAL)).as("ping is still in flight").isFalse();
@@ -23,7 +23,7 @@ class PingRateLimitTest {
     }
 
     @Test
-    void theNumberOfConcurrentPingsIsLimited() {
+    void limitsConcurrentPings() {
         assertThat(rateLimit.tryStart("a", 0)).isTrue();
         assertThat(rateLimit.tryStart("b", 0)).isTrue();
         assertThat(rateLimit.tryStart("c", 0)).isFalse();

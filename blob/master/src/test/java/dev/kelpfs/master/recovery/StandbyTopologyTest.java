@@ -29,23 +29,23 @@ class StandbyTopologyTest implements LiveTopology.Listener {
     private static final int VOLUMES = 8;
 
     @Test
-    void itIsWhatTheRegistrySays() throws Exception {
+    void matchesRegistry() throws Exception {
         RandomGenerator random = Seed.announced("StandbyTopologyTest").random();
         try (LocalLog log = LocalLog.open(new MemoryDisk(), Path.of("/m"), Ticker.system(), "test")) {
             StandbyTopology standby = new StandbyTopology(log, SETTINGS, Ticker.system());
             for (int term = 0; term < 30; term++) {
                 for (int change = random.nextInt(20); change > 0; change--) {
-                    for (MasterCommand part : StateCommands.changesOfRegistry(change(random))) log.propose(part).get();
+                    for (MasterCommand part : StateCommands.splitRegistryChange(change(random))) log.propose(part).get();
                     if (random.nextBoolean()) standby.update();
                 }
                 LiveTopology followed = standby.take(this);
-                LiveTopology made = new StandbyTopology(log, SETTINGS, Ticker.system()).take(this);
-                assertThat(followed.describe(VolumeFilter.ALL)).isEqualTo(made.describe(VolumeFilter.ALL));
-                assertThat(followed.layouts()).containsExactlyInAnyOrderElementsOf(made.layouts());
+                LiveTopology rebuilt = new StandbyTopology(log, SETTINGS, Ticker.system()).take(this);
+                assertThat(followed.describe(VolumeFilter.ALL)).isEqualTo(rebuilt.describe(VolumeFilter.ALL));
+                assertThat(followed.layouts()).containsExactlyInAnyOrderElementsOf(rebuilt.layouts());
                 for (int id = 1; id <= VOLUMES; id++) {
                     VolumeId volume = new VolumeId(id);
                     assertThat(followed.locate(volume).map(found -> List.copyOf(found.locations())).orElse(List.of()))
-                            .containsExactlyInAnyOrderElementsOf(made.locate(volume).map(found -> found.locations()).orElse(List.of()));
+                            .containsExactlyInAnyOrderElementsOf(rebuilt.locate(volume).map(found -> found.locations()).orElse(List.of()));
                 }
             }
         }

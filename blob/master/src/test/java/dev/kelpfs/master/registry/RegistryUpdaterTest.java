@@ -48,10 +48,10 @@ import org.junit.jupiter.api.Test;
 class RegistryUpdaterTest implements LiveTopology.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final AtomicLong aheadNanos = new AtomicLong();
-    private final AtomicInteger refusals = new AtomicInteger();
-    private final AtomicInteger refused = new AtomicInteger();
-    private final List<Duration> pauses = new CopyOnWriteArrayList<>();
+    private final AtomicLong clockOffsetNanos = new AtomicLong();
+    private final AtomicInteger proposalsToReject = new AtomicInteger();
+    private final AtomicInteger rejected = new AtomicInteger();
+    private final List<Duration> delays = new CopyOnWriteArrayList<>();
     private volatile boolean idsAreCommitted = true;
     private LocalLog log;
     private LiveTopology topology;
@@ -60,9 +60,9 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     @BeforeEach
     void start() throws Exception {
         log = LocalLog.open(new MemoryDisk(), Path.of("/m"), Ticker.system(), "test");
-        topology = new LiveTopology(new TopologySettings(1 << 30, 0.9, false), () -> System.nanoTime() + aheadNanos.get(), this);
+        topology = new LiveTopology(new TopologySettings(1 << 30, 0.9, false), () -> System.nanoTime() + clockOffsetNanos.get(), this);
         Ticker ticker = new QuickTicker();
-        registryUpdater = new RegistryUpdater(new RefusingLog(), () -> idsAreCommitted, topology, InstantSource.system(), ticker);
+        registryUpdater = new RegistryUpdater(new RejectingLog(), () -> idsAreCommitted, topology, InstantSource.system(), ticker);
         registryUpdater.start();
     }
 
@@ -73,28 +73,28 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     }
 
     @Test
-    void refusedChangesAreRetried() throws Exception {
-        refusals.set(3);
+    void retriesRejectedChanges() throws Exception {
+        proposalsToReject.set(3);
         heartbeat();
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
-        assertThat(refused).hasValue(3);
+        assertThat(rejected).hasValue(3);
     }
 
     /** New volumes are not writable until the commit, so a single failure must not delay them by a full second. */
     @Test
-    void theFirstRetryComesSoonAndLaterOnesLessOften() throws Exception {
-        refusals.set(10);
+    void retriesWithIncreasingBackoff() throws Exception {
+        proposalsToReject.set(10);
         heartbeat();
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
-        assertThat(pauses.getFirst()).isLessThanOrEqualTo(Duration.ofMillis(50));
-        assertThat(pauses).isSorted().last().isEqualTo(Duration.ofSeconds(1));
+        assertThat(delays.getFirst()).isLessThanOrEqualTo(Duration.ofMillis(50));
+        assertThat(delays).isSorted().last().isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
     void volumesAreRegisteredOnlyAfterTheirIdsAreCommitted() throws Exception {
         idsAreCommitted = false;
         heartbeat();
-        Await.until("registration was attempted and deferred", TIMEOUT, () -> pauses.size() > 2);
+        Await.until("registration was attempted and deferred", TIMEOUT, () -> delays.size() > 2);
         assertThat(isRegistered()).isFalse();
         idsAreCommitted = true;
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
@@ -109,7 +109,7 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
                 .addDeletedVolumes(VolumeShortInformationMessage.newBuilder().setId(7)).build());
         VolumeId volume = new VolumeId(7);
         assertThat(registryUpdater.holders(volume)).isEqualTo(new VolumeLocator.Holders(List.of(), List.of("a"), List.of()));
-        Await.until("the volume is registered", TIMEOUT, () -> !log.read(state -> state.registry().refusing(7)).isEmpty());
+        Await.until("the volume is registered", TIMEOUT, () -> !log.read(state -> state.registry().unservedOn(7)).isEmpty());
         topology.streamEnded(stream);
         assertThat(registryUpdater.holders(volume)).isEqualTo(new VolumeLocator.Holders(List.of("a"), List.of(), List.of()));
         assertThat(registryUpdater.holders(new VolumeId(8))).isEqualTo(VolumeLocator.Holders.NONE);
@@ -120,21 +120,21 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
      * afterwards.
      */
     @Test
-    void missingVolumesAreGivenUpOnceTheyAreRecorded() throws Exception {
+    void abandonsMissingVolumesOnlyOnceRecorded() throws Exception {
         heartbeat();
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
-        refusals.set(Integer.MAX_VALUE);
+        proposalsToReject.set(Integer.MAX_VALUE);
         HeartbeatSession stream = new HeartbeatSession(reason -> { });
         Heartbeat withoutVolumes = Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a").addLocationUuids("a")
                 .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).setHasNoVolumes(true).setHasNoEcShards(true).build();
         topology.processHeartbeat(stream, withoutVolumes);
-        aheadNanos.set(Duration.ofSeconds(1).toNanos());
+        clockOffsetNanos.set(Duration.ofSeconds(1).toNanos());
         topology.processHeartbeat(stream, withoutVolumes);
         try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime rpc = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(rpc)) {
             NodeRemoval removal = new NodeRemoval(log, topology, new VolumeServerCalls(channels), registryUpdater);
             assertThatThrownBy(() -> removal.forgetMissing("10.0.0.1:8080")).hasMessageContaining("retry in ten seconds");
-            refusals.set(0);
+            proposalsToReject.set(0);
             Await.until("the loss is recorded", TIMEOUT, () -> registryUpdater.isCurrent("a"));
             assertThat(removal.forgetMissing("10.0.0.1:8080")).isEqualTo(1);
             assertThat(registryUpdater.isCurrent("a")).as("the volume stays forgotten").isTrue();
@@ -143,13 +143,13 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
 
     /** After a brief disconnect, the registry still lists the server as down for a short time. */
     @Test
-    void aServerThatIsBackIsNotTakenForItsOwnSuccessor() throws Exception {
+    void reconnectedServerIsNotTreatedAsMoved() throws Exception {
         HeartbeatSession stream = new HeartbeatSession(reason -> { });
         Heartbeat withVolume = Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a").addLocationUuids("directory of a")
                 .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).setHasNoEcShards(true)
                 .addVolumes(VolumeInformationMessage.newBuilder().setId(1).setVersion(3)).build();
         topology.processHeartbeat(stream, withVolume);
-        aheadNanos.set(Duration.ofSeconds(1).toNanos());
+        clockOffsetNanos.set(Duration.ofSeconds(1).toNanos());
         topology.processHeartbeat(stream, withVolume);
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         assertThat(topology.directoryHolders()).containsEntry("directory of a", "a");
@@ -180,17 +180,17 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
 
         @Override
         public void sleep(Duration time) throws InterruptedException {
-            pauses.add(time);
+            delays.add(time);
             Ticker.system().sleep(Duration.ofMillis(1));
         }
     }
 
     /** Rejects the first proposals. */
-    private final class RefusingLog implements StateLog {
+    private final class RejectingLog implements StateLog {
         @Override
         public CompletableFuture<ApplyResult> propose(MasterCommand command) {
-            if (refused.get() >= refusals.get()) return log.propose(command);
-            refused.incrementAndGet();
+            if (rejected.get() >= proposalsToReject.get()) return log.propose(command);
+            rejected.incrementAndGet();
             return CompletableFuture.failedFuture(new NotCommittedException("not now"));
         }
 

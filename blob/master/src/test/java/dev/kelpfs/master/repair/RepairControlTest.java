@@ -56,15 +56,15 @@ class RepairControlTest {
         log.close();
     }
 
-    private static PlannedRepair copyOf(VolumeId volume) {
+    private static PlannedRepair repairOf(VolumeId volume) {
         return new PlannedRepair(volume, "a", "b", 1, false, () -> "a replica is missing");
     }
 
-    private void bothLackACopy() {
-        control.copies.plan("", List.of(copyOf(SEVEN), copyOf(EIGHT)), List.of());
+    private void markBothUnderReplicated() {
+        control.replicas.plan("", List.of(repairOf(SEVEN), repairOf(EIGHT)), List.of());
     }
 
-    private String first(VolumeId volume) throws Exception {
+    private String prioritize(VolumeId volume) throws Exception {
         return control.change(ChangeRepairsRequest.newBuilder().setFirst(volume.bits()).build());
     }
 
@@ -74,13 +74,13 @@ class RepairControlTest {
     }
 
     private boolean mayBegin(VolumeId volume) {
-        return control.mayBegin(control.copies, volume);
+        return control.mayStart(control.replicas, volume);
     }
 
     @Test
-    void whatIsPostponedIsNoLongerTheFirst() throws Exception {
-        bothLackACopy();
-        assertThat(first(SEVEN)).contains("will be repaired next");
+    void postponingClearsPriority() throws Exception {
+        markBothUnderReplicated();
+        assertThat(prioritize(SEVEN)).contains("will be repaired next");
         assertThat(mayBegin(SEVEN)).isTrue();
         assertThat(mayBegin(EIGHT)).as("the other volume has priority").isFalse();
         assertThat(postpone(SEVEN)).contains("postponed; it will not start before");
@@ -89,29 +89,29 @@ class RepairControlTest {
     }
 
     @Test
-    void whatWasRepairedFirstIsNotPostponedWhenItLosesAnotherCopy() throws Exception {
-        bothLackACopy();
+    void prioritizingClearsPostponement() throws Exception {
+        markBothUnderReplicated();
         postpone(SEVEN);
-        first(SEVEN);
-        control.copies.begin(copyOf(SEVEN), Optional.empty());
-        control.copies.end(SEVEN, true, "done");
-        bothLackACopy();
+        prioritize(SEVEN);
+        control.replicas.begin(repairOf(SEVEN), Optional.empty());
+        control.replicas.end(SEVEN, true, "done");
+        markBothUnderReplicated();
         assertThat(mayBegin(SEVEN)).isTrue();
     }
 
     /** The missing replica may have come back without the writes and deletes that it missed. */
     @Test
-    void copiesThatDifferAreMadeEqualAlthoughTheCopyingWasPutOff() throws Exception {
-        bothLackACopy();
+    void reconcilesDivergedReplicasDespitePostponement() throws Exception {
+        markBothUnderReplicated();
         postpone(SEVEN);
-        control.copies.plan("", List.of(PlannedRepair.ofDifferentCopies(oneOfTwoCopies().volumes().getFirst())), List.of());
-        assertThat(control.mayBeginShort(control.copies, SEVEN)).isTrue();
+        control.replicas.plan("", List.of(PlannedRepair.ofDivergedReplicas(underReplicatedCluster().volumes().getFirst())), List.of());
+        assertThat(control.mayStartShort(control.replicas, SEVEN)).isTrue();
         assertThatThrownBy(() -> postpone(SEVEN)).hasMessageContaining("are being reconciled; this finishes quickly and cannot be postponed");
     }
 
     /** An administrator may hold the lock for days, and every change of the wait reason is logged. */
     @Test
-    void repairsThatWaitForTheLockSayNothingElseMeanwhile() throws Exception {
+    void waitReasonIsStableWhileLockIsHeld() throws Exception {
         List<String> reasons = new CopyOnWriteArrayList<>();
         AtomicLong nanos = new AtomicLong();
         Ticker ticker = new Ticker() {
@@ -132,7 +132,7 @@ class RepairControlTest {
             return 1;
         });
         locks.lease("shell", "somebody", "", 0, 0);
-        ClusterView cluster = oneOfTwoCopies();
+        ClusterView cluster = underReplicatedCluster();
         AutoRepair.Cluster state = new AutoRepair.Cluster(
                 () -> false, () -> cluster, () -> cluster, _ -> false, _ -> "", Optional::empty);
         RpcChannels none = new RpcChannels(server -> {
@@ -141,13 +141,13 @@ class RepairControlTest {
         try (AutoRepair repair = new AutoRepair(
                 new RepairSettings(Duration.ofNanos(1), 0, 1), state, control, () -> true, locks, none, new SplittableRandom(1), ticker)) {
             repair.start();
-            Await.until("the repair has requested the lock several times", Await.LONGEST, () -> reasons.size() > 10);
+            Await.until("the repair has requested the lock several times", Await.MAX_TIMEOUT, () -> reasons.size() > 10);
         }
         // The first attempt happens before the reason is known.
         assertThat(List.copyOf(reasons).subList(5, 10)).containsOnly("admin lock is held by somebody");
     }
 
-    private static ClusterView oneOfTwoCopies() {
+    private static ClusterView underReplicatedCluster() {
         StorageServer one = server(1);
         VolumeReplica copy = new VolumeReplica(one, DiskType.HDD, 1, 1, 0, false, 0, 1, false);
         return new ClusterView(List.of(one, server(2)), List.of(new ReplicatedVolume(

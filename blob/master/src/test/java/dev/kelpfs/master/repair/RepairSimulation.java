@@ -35,12 +35,12 @@ final class RepairSimulation {
     private static final int SLOTS = VOLUMES * 6 / SERVERS;
     /** Number of volumes that the network can copy in one tick. */
     private static final int COPIES_PER_TICK = 4;
-    private static final int TICKS_BETWEEN_LOST_DISKS = 100;
-    private static final int TICKS_BETWEEN_OUTAGES = 20;
-    private static final int LONGEST_OUTAGE = 40;
-    private static final int TICKS_BETWEEN_RACK_OUTAGES = 2_000;
+    private static final int DISK_LOSS_INTERVAL_TICKS = 100;
+    private static final int OUTAGE_INTERVAL_TICKS = 20;
+    private static final int MAX_OUTAGE_TICKS = 40;
+    private static final int RACK_OUTAGE_INTERVAL_TICKS = 2_000;
     /** Ticks allowed for the master to stop waiting for a server and to start executing its repair plan. */
-    private static final int TICKS_FOR_PLANNING = 3;
+    private static final int PLANNING_TICKS = 3;
     private static final List<String> PLACEMENTS = List.of("001", "010", "011", "002");
 
     private final RandomGenerator random;
@@ -58,7 +58,7 @@ final class RepairSimulation {
     private int lostDisks;
     private int copied;
     private int lostVolumes;
-    private int longestExposure;
+    private int maxExposure;
 
     RepairSimulation(RandomGenerator random) {
         this.random = random;
@@ -68,7 +68,7 @@ final class RepairSimulation {
             holders.add(new HashSet<>(Set.of(random.nextInt(SERVERS))));
         }
         // The initial plans create the remaining replicas.
-        while (holders.stream().mapToInt(Set::size).sum() < placements.stream().mapToInt(ReplicaPlacement::copies).sum()) {
+        while (holders.stream().mapToInt(Set::size).sum() < placements.stream().mapToInt(ReplicaPlacement::replicaCount).sum()) {
             RepairPlanner.plan(view(), _ -> true).forEach(this::apply);
         }
         copied = 0;
@@ -88,26 +88,26 @@ final class RepairSimulation {
     }
 
     /** Returns the longest time that a volume had a single, readable replica. */
-    Duration longestExposure() {
-        return TICK.multipliedBy(longestExposure);
+    Duration maxExposure() {
+        return TICK.multipliedBy(maxExposure);
     }
 
     void run() {
         for (now = 1; now <= TICKS; now++) {
-            fail();
+            injectFailures();
             repair();
             countExposed();
         }
     }
 
-    private void fail() {
-        if (random.nextInt(TICKS_BETWEEN_OUTAGES) == 0) takeDown(random.nextInt(SERVERS), 1 + random.nextInt(LONGEST_OUTAGE));
-        if (random.nextInt(TICKS_BETWEEN_RACK_OUTAGES) == 0) {
+    private void injectFailures() {
+        if (random.nextInt(OUTAGE_INTERVAL_TICKS) == 0) takeDown(random.nextInt(SERVERS), 1 + random.nextInt(MAX_OUTAGE_TICKS));
+        if (random.nextInt(RACK_OUTAGE_INTERVAL_TICKS) == 0) {
             int rack = random.nextInt(RACKS);
-            int ticks = 1 + random.nextInt(LONGEST_OUTAGE);
+            int ticks = 1 + random.nextInt(MAX_OUTAGE_TICKS);
             for (int server = rack; server < SERVERS; server += RACKS) takeDown(server, ticks);
         }
-        if (random.nextInt(TICKS_BETWEEN_LOST_DISKS) == 0) loseDisk(random.nextInt(SERVERS));
+        if (random.nextInt(DISK_LOSS_INTERVAL_TICKS) == 0) loseDisk(random.nextInt(SERVERS));
     }
 
     private void takeDown(int server, int ticks) {
@@ -116,11 +116,11 @@ final class RepairSimulation {
 
     private void loseDisk(int server) {
         lostDisks++;
-        takeDown(server, LONGEST_OUTAGE);
+        takeDown(server, MAX_OUTAGE_TICKS);
         for (int volume = 0; volume < VOLUMES; volume++) {
             Set<Integer> copies = holders.get(volume);
             if (!copies.remove(server) || !copies.isEmpty()) continue;
-            int allowed = TICKS_FOR_PLANNING + competing[volume] / COPIES_PER_TICK;
+            int allowed = PLANNING_TICKS + competing[volume] / COPIES_PER_TICK;
             if (exposed[volume] > allowed) {
                 throw new AssertionError("volume " + (volume + 1) + " was lost at tick " + now + " after " + exposed[volume] + " ticks with a single replica; " + allowed + " ticks were enough to copy all " + competing[volume] + " such volumes");
             }
@@ -138,13 +138,13 @@ final class RepairSimulation {
         ClusterView view = view();
         List<VolumeStep> plan = RepairPlanner.plan(view, _ -> true);
         if (plan.isEmpty()) {
-            schedule.forget();
+            schedule.reset();
             return;
         }
-        schedule.decide(plan, this::isAwaited, TICK.toNanos() * now).due().stream().limit(COPIES_PER_TICK).forEach(this::apply);
+        schedule.decide(plan, this::hasOfflineReplica, TICK.toNanos() * now).due().stream().limit(COPIES_PER_TICK).forEach(this::apply);
     }
 
-    private boolean isAwaited(VolumeId volume) {
+    private boolean hasOfflineReplica(VolumeId volume) {
         return holders.get((int) volume.value() - 1).stream().anyMatch(server -> !isUp(server));
     }
 
@@ -175,7 +175,7 @@ final class RepairSimulation {
             } else if (copies.stream().anyMatch(this::isUp)) {
                 exposed[volume]++;
                 competing[volume] = Math.max(competing[volume], all);
-                longestExposure = Math.max(longestExposure, exposed[volume]);
+                maxExposure = Math.max(maxExposure, exposed[volume]);
             }
         }
     }

@@ -12,20 +12,20 @@ class RepairSimulationTest {
     private static final long YEARS = 1;
 
     @Test
-    void noVolumeIsLostThatThereWasTimeToCopy() {
+    void losesNoVolumeThatCouldBeRepairedInTime() {
         LongAdder disks = new LongAdder();
         LongAdder copies = new LongAdder();
         LongAdder lost = new LongAdder();
-        AtomicLong longestMinutes = new AtomicLong();
+        AtomicLong maxMinutes = new AtomicLong();
         long years = SeededRounds.run("RepairSimulationTest", YEARS, seed -> {
             RepairSimulation year = new RepairSimulation(seed.random());
             year.run();
             disks.add(year.lostDisks());
             copies.add(year.copied());
             lost.add(year.lostVolumes());
-            longestMinutes.accumulateAndGet(year.longestExposure().toMinutes(), Math::max);
+            maxMinutes.accumulateAndGet(year.maxExposure().toMinutes(), Math::max);
         });
-        System.out.println(years + " years: " + disks + " disks lost, " + copies + " replicas created, " + lost + " volumes lost before they could be re-replicated; longest wait for a second replica: " + longestMinutes + " minutes");
+        System.out.println(years + " years: " + disks + " disks lost, " + copies + " replicas created, " + lost + " volumes lost before they could be re-replicated; longest wait for a second replica: " + maxMinutes + " minutes");
         assertThat(copies.sum()).as("repairs were exercised").isGreaterThan(years * 100);
     }
 }

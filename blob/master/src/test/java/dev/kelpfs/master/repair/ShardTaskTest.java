@@ -7,7 +7,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.EcCluster.PlainCopy;
+import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
 import dev.kelpfs.repair.ec.EcServer;
 import dev.kelpfs.repair.ec.EncodingPolicy;
 import dev.kelpfs.repair.ec.VolumeShards;
@@ -35,12 +35,12 @@ class ShardTaskTest {
         return IntStream.range(0, count).mapToObj(i -> new EcServer(address(i), "dc", "r", 0, 100)).toList();
     }
 
-    private static PlainCopy copy(int server, long modifiedSeconds, long bytes) {
-        return new PlainCopy(address(server), VolumeInformationMessage.newBuilder()
+    private static PlainReplica replica(int server, long modifiedSeconds, long bytes) {
+        return new PlainReplica(address(server), VolumeInformationMessage.newBuilder()
                 .setId(1).setCollection("warm").setFileCount(3).setSize(bytes).setModifiedAtSecond(modifiedSeconds).build());
     }
 
-    private static VolumeShards coded(int... bits) {
+    private static VolumeShards ecVolume(int... bits) {
         Map<ServerAddress, Integer> shards = new HashMap<>();
         for (int i = 0; i < bits.length; i++) shards.put(address(i), bits[i]);
         return new VolumeShards(
@@ -56,29 +56,29 @@ class ShardTaskTest {
      * than the shards.
      */
     @Test
-    void anOldCopyHindersNoRebuild() {
-        VolumeShards volume = coded(0b1111, 0b1111_0000, 0b1111_0000_0000);
-        EcCluster old = new EcCluster(servers(4), Map.of(ONE, List.of(copy(3, ENCODED_SECONDS - 1, 950))), Map.of(ONE, volume));
+    void staleReplicaDoesNotBlockRebuild() {
+        VolumeShards volume = ecVolume(0b1111, 0b1111_0000, 0b1111_0000_0000);
+        EcCluster old = new EcCluster(servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS - 1, 950))), Map.of(ONE, volume));
         assertThat(plan(old, 2_000).tasks()).extracting(ShardTask::kind).containsExactly(ShardTask.Kind.REBUILD);
 
-        EcCluster changed = new EcCluster(servers(4), Map.of(ONE, List.of(copy(3, ENCODED_SECONDS + 1, 950))), Map.of(ONE, volume));
+        EcCluster changed = new EcCluster(servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS + 1, 950))), Map.of(ONE, volume));
         assertThat(plan(changed, 2_000).tasks()).isEmpty();
         assertThat(plan(changed, 2_000).stuck()).singleElement().asString().contains("12 of 14 shards as well as regular replicas");
     }
 
     @Test
-    void volumesWithTooFewShardsNeedAPerson() {
-        EcCluster cluster = new EcCluster(servers(4), Map.of(), Map.of(ONE, coded(0b1111, 0b1111_0000)));
+    void volumeWithTooFewShardsNeedsOperator() {
+        EcCluster cluster = new EcCluster(servers(4), Map.of(), Map.of(ONE, ecVolume(0b1111, 0b1111_0000)));
         assertThat(plan(cluster, 2_000).tasks()).isEmpty();
         assertThat(plan(cluster, 2_000).stuck()).singleElement().asString().contains("has only 8 of the 10 shards needed");
     }
 
     @Test
-    void onlyFullAndQuietVolumesAreEncodedWhereShardsSurviveAsMuch() {
-        EcCluster cluster = new EcCluster(servers(4), Map.of(ONE, List.of(copy(0, 1_000, 950), copy(1, 1_000, 950))), Map.of());
+    void encodesOnlyFullIdleVolumesWithoutLosingFaultTolerance() {
+        EcCluster cluster = new EcCluster(servers(4), Map.of(ONE, List.of(replica(0, 1_000, 950), replica(1, 1_000, 950))), Map.of());
         assertThat(plan(cluster, 1_059).tasks()).isEmpty();
         assertThat(plan(cluster, 1_060).tasks()).extracting(ShardTask::kind).containsExactly(ShardTask.Kind.ENCODE);
-        assertThat(plan(new EcCluster(servers(4), Map.of(ONE, List.of(copy(0, 1_000, 899))), Map.of()), 1_060).tasks()).isEmpty();
+        assertThat(plan(new EcCluster(servers(4), Map.of(ONE, List.of(replica(0, 1_000, 899))), Map.of()), 1_060).tasks()).isEmpty();
 
         EcCluster small = new EcCluster(servers(3), cluster.plain(), Map.of());
         assertThat(plan(small, 1_060).tasks()).isEmpty();

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A client that stores files through any master, looks them up and reads them back. */
 final class ClientMachine {
-    private static final Duration STORE_LIMIT = Duration.ofSeconds(3);
+    private static final Duration STORE_TIMEOUT = Duration.ofSeconds(3);
     private static final int ASSIGN_SECONDS = 11;
     private static final int LOOKUP_SECONDS = 4;
     private static final int REPORT_SECONDS = 2;
-    private static final int LARGEST_FILE = 12 << 20;
+    private static final int MAX_FILE_SIZE = 12 << 20;
     private static final List<String> PLACEMENTS = List.of("000", "000", "000", "001", "010");
 
     final Machine machine;
@@ -40,10 +40,10 @@ final class ClientMachine {
     private final SplittableRandom random;
     private final boolean streams;
     private final boolean greedy;
-    private final SimulatedProcess life;
+    private final SimulatedProcess process;
     private final RpcChannels channels;
     private @Nullable StreamObserver<AssignRequest> stream;
-    private boolean over;
+    private boolean stopped;
 
     /**
      * Creates a client.
@@ -56,27 +56,27 @@ final class ClientMachine {
         this.world = world;
         this.random = seed.random();
         this.greedy = random.nextInt(4) == 0;
-        this.life = new SimulatedProcess(machine, world.time(), world.history());
-        this.channels = SimulatedChannel.of(life, world.network(), world.history());
-        machine.revive(life);
+        this.process = new SimulatedProcess(machine, world.time(), world.history());
+        this.channels = SimulatedChannel.of(process, world.network(), world.history());
+        machine.boot(process);
     }
 
     void start() {
-        life.start(this::work);
+        process.start(this::work);
     }
 
     /** Stops issuing new operations. */
     void stop() {
-        over = true;
+        stopped = true;
     }
 
     private void work() {
         try {
-            while (!over) {
-                life.sleep(Duration.ofMillis(20 + random.nextInt(400)));
+            while (!stopped) {
+                process.sleep(Duration.ofMillis(20 + random.nextInt(400)));
                 if (random.nextInt(3) == 0 && world.files().count() > 0) lookUp();
-                else if (streams) streamed();
-                else assign(anyMaster(), wish()).ifPresent(this::store);
+                else if (streams) assignOverStream();
+                else assign(anyMaster(), assignRequest()).ifPresent(this::store);
             }
         } catch (InterruptedException never) {
             Thread.currentThread().interrupt();
@@ -88,7 +88,7 @@ final class ClientMachine {
         return masters.get(random.nextInt(masters.size())).machine;
     }
 
-    private AssignRequest wish() {
+    private AssignRequest assignRequest() {
         boolean many = greedy || random.nextInt(4) == 0;
         return AssignRequest.newBuilder().setCount(many ? 1 + random.nextInt(10_000) : 1)
                 .setReplication(PLACEMENTS.get(random.nextInt(PLACEMENTS.size())))
@@ -100,29 +100,29 @@ final class ClientMachine {
     }
 
     /** Requests a file id; returns empty if the master rejects the request. */
-    Optional<AssignResponse> assign(Machine master, AssignRequest wish) {
+    Optional<AssignResponse> assign(Machine master, AssignRequest assignRequest) {
         try {
-            AssignResponse answer = master(master, ASSIGN_SECONDS).assign(wish);
-            return answer.getError().isEmpty() ? Optional.of(answer) : Optional.empty();
-        } catch (StatusRuntimeException refused) {
-            world.history().note(machine + " got no assignment from " + master + ": " + refused.getMessage());
+            AssignResponse response = master(master, ASSIGN_SECONDS).assign(assignRequest);
+            return response.getError().isEmpty() ? Optional.of(response) : Optional.empty();
+        } catch (StatusRuntimeException failure) {
+            world.history().note(machine + " got no assignment from " + master + ": " + failure.getMessage());
             return Optional.empty();
         }
     }
 
-    private void streamed() {
+    private void assignOverStream() {
         StreamObserver<AssignRequest> open = stream;
         if (open == null) {
             open = SeaweedGrpc.newStub(channels.to(anyMaster().address)).streamAssign(new Responses());
             stream = open;
         }
-        open.onNext(wish());
+        open.onNext(assignRequest());
     }
 
     private final class Responses implements StreamObserver<AssignResponse> {
         @Override
-        public void onNext(AssignResponse answer) {
-            if (answer.getError().isEmpty()) life.start(() -> store(answer));
+        public void onNext(AssignResponse response) {
+            if (response.getError().isEmpty()) process.start(() -> store(response));
             else stream = null;
         }
 
@@ -138,22 +138,22 @@ final class ClientMachine {
     }
 
     /** Writes to all replicas and records the file if all of them acknowledge it. */
-    void store(AssignResponse place) {
-        FileId first = FileId.parse(place.getFid());
+    void store(AssignResponse assignment) {
+        FileId first = FileId.parse(assignment.getFid());
         FileId id = new FileId(
-                first.volume(), new dev.kelpfs.core.NeedleKey(first.key().bits() + random.nextLong(place.getCount())), first.cookie());
-        long bytes = 1 + random.nextInt(LARGEST_FILE);
+                first.volume(), new dev.kelpfs.core.NeedleKey(first.key().bits() + random.nextLong(assignment.getCount())), first.cookie());
+        long bytes = 1 + random.nextInt(MAX_FILE_SIZE);
         List<VolumeMachine> servers = new ArrayList<>();
-        for (String url : Cluster.urls(place)) {
+        for (String url : Cluster.urls(assignment)) {
             VolumeMachine server = world.cluster().server(url);
-            Optional<Boolean> stored = ask(server, store -> store.write(id.volume().bits(), id.key().bits(), bytes));
+            Optional<Boolean> stored = call(server, store -> store.write(id.volume().bits(), id.key().bits(), bytes));
             if (stored.isEmpty()) {
                 report(url);
                 return;
             }
             if (!stored.get() && server.store.hasLost(id.volume().bits())) return;
             if (!stored.get()) {
-                world.history().isBroken("assigned file ids are writable", server + " rejected " + id);
+                world.history().reportViolation("assigned file ids are writable", server + " rejected " + id);
                 return;
             }
             servers.add(server);
@@ -183,20 +183,20 @@ final class ClientMachine {
 
     /** Looks up a volume; returns empty if the master cannot tell. */
     Optional<List<String>> lookUp(Machine master, int volume) {
-        Set<VolumeMachine> expected = world.files().certain(master, volume);
+        Set<VolumeMachine> expected = world.files().required(master, volume);
         try {
-            LookupVolumeResponse answer = master(master, LOOKUP_SECONDS)
+            LookupVolumeResponse response = master(master, LOOKUP_SECONDS)
                     .lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(Integer.toUnsignedString(volume)).build());
-            LookupVolumeResponse.VolumeIdLocation entry = answer.getVolumeIdLocations(0);
+            LookupVolumeResponse.VolumeIdLocation entry = response.getVolumeIdLocations(0);
             world.files().lookedUp(master, volume, entry, expected);
             return Optional.of(entry.getLocationsList().stream().map(location -> location.getUrl()).toList());
-        } catch (StatusRuntimeException refused) {
+        } catch (StatusRuntimeException failure) {
             return Optional.empty();
         }
     }
 
     private void read(StoredFiles.File file, VolumeMachine server) {
-        ask(server, store -> store.holds(file.volume(), file.key())).ifPresent(found -> {
+        call(server, store -> store.holds(file.volume(), file.key())).ifPresent(found -> {
             if (file.servers().contains(server)) world.files().read(file, server, found);
         });
     }
@@ -206,23 +206,23 @@ final class ClientMachine {
      *
      * @return the response, or empty on timeout
      */
-    private <T> Optional<T> ask(VolumeMachine server, Function<Store, T> question) {
-        CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
+    private <T> Optional<T> call(VolumeMachine server, Function<Store, T> request) {
+        CompletableFuture<Optional<T>> response = new CompletableFuture<>();
         Network network = world.network();
         network.flow(machine, server.machine).send(() -> {
-            SimulatedProcess serving = server.machine.life;
+            SimulatedProcess serving = server.machine.process;
             if (serving == null) {
-                if (!server.machine.vanished) answer.complete(Optional.empty());
+                if (!server.machine.poweredOff) response.complete(Optional.empty());
                 return;
             }
             serving.start(() -> {
-                T said = question.apply(server.store);
-                network.flow(server.machine, machine).send(() -> answer.complete(Optional.of(said)));
+                T result = request.apply(server.store);
+                network.flow(server.machine, machine).send(() -> response.complete(Optional.of(result)));
             });
         });
-        VirtualTime.Timer limit = life.after(STORE_LIMIT, () -> answer.complete(Optional.empty()));
+        VirtualTime.Timer limit = process.after(STORE_TIMEOUT, () -> response.complete(Optional.empty()));
         try {
-            return answer.get();
+            return response.get();
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         } catch (InterruptedException never) {
@@ -233,7 +233,7 @@ final class ClientMachine {
         }
     }
 
-    SimulatedProcess life() {
-        return life;
+    SimulatedProcess process() {
+        return process;
     }
 }

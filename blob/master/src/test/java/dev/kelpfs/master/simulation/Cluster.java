@@ -22,14 +22,14 @@ final class Cluster {
     /** Time by which a killed process must be detected through its connection resets. */
     private static final long RESET_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** Time after which a fault no longer has any effect. */
-    private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     final List<MasterMachine> masters;
     final List<VolumeMachine> servers = new ArrayList<>();
     private final VirtualTime time;
     private final Network network;
     private final InvariantChecker history;
-    private final Map<String, Long> leadsSince = new HashMap<>();
+    private final Map<String, Long> leaderSinceNanos = new HashMap<>();
 
     Cluster(List<MasterMachine> masters, VirtualTime time, Network network, InvariantChecker history) {
         this.masters = masters;
@@ -44,7 +44,7 @@ final class Cluster {
     }
 
     Optional<MasterMachine> leader() {
-        return masters.stream().filter(MasterMachine::believesToLead).findAny();
+        return masters.stream().filter(MasterMachine::believesItIsLeader).findAny();
     }
 
     /** Returns the server that listens on {@code host:port}. */
@@ -62,38 +62,38 @@ final class Cluster {
         return servers.stream().filter(server -> server.store.has(volume)).toList();
     }
 
-    static List<String> urls(AssignResponse answer) {
-        List<String> urls = new ArrayList<>(List.of(answer.getLocation().getUrl()));
-        answer.getReplicasList().stream().map(Location::getUrl).forEach(urls::add);
+    static List<String> urls(AssignResponse response) {
+        List<String> urls = new ArrayList<>(List.of(response.getLocation().getUrl()));
+        response.getReplicasList().stream().map(Location::getUrl).forEach(urls::add);
         return urls;
     }
 
-    String names(AssignResponse answer) {
-        return urls(answer).stream().map(url -> server(url).toString()).collect(Collectors.joining(", "));
+    String names(AssignResponse response) {
+        return urls(response).stream().map(url -> server(url).toString()).collect(Collectors.joining(", "));
     }
 
-    void stands(Machine master, Leadership now) {
-        if (now instanceof Leadership.Leading) leadsSince.put(master.name, time.nanos());
+    void leadershipChanged(Machine master, Leadership now) {
+        if (now instanceof Leadership.Leading) leaderSinceNanos.put(master.name, time.nanos());
     }
 
     /** Returns whether the machine has been fault-free for {@link #SETTLE_NANOS}. */
     boolean isUndisturbed(Machine machine) {
-        return machine.isUndisturbed(time.nanos(), CALM_NANOS) && network.reachesAll(machine);
+        return machine.isUndisturbed(time.nanos(), SETTLE_NANOS) && network.reachesAll(machine);
     }
 
     /** Checks the servers in a leader's assignment. */
-    void checkPlaces(MasterMachine master, long term, int volume, AssignResponse answer) {
-        for (String url : urls(answer)) {
+    void checkAssignment(MasterMachine master, long term, int volume, AssignResponse response) {
+        for (String url : urls(response)) {
             VolumeMachine server = server(url);
             if (server.store.hasLost(volume)) continue;
             if (!server.store.has(volume)) {
-                history.isBroken("writers are sent to volumes that exist", server + " has no volume " + volume);
+                history.reportViolation("writers are sent to volumes that exist", server + " has no volume " + volume);
             }
             if (!master.log().read(state -> isRegistered(state.registry(), volume, url))) {
-                history.isBroken("only registered volumes are written to", "volume " + volume + " on " + server);
+                history.reportViolation("only registered volumes are written to", "volume " + volume + " on " + server);
             }
-            if (isLongGone(server, master.machine, leadsSince.get(master.machine.name))) {
-                history.isBroken("long-dead servers are not written to", server + " died at "
+            if (isLongDead(server, master.machine, leaderSinceNanos.get(master.machine.name))) {
+                history.reportViolation("long-dead servers are not written to", server + " died at "
                         + server.machine.deadSinceNanos / 1_000_000 + " ms, and " + master + " leads term " + term);
             }
         }
@@ -110,11 +110,11 @@ final class Cluster {
                 registry.node(id).map(RegisteredNode::getAddress).filter(url::equals).isPresent());
     }
 
-    private boolean isLongGone(VolumeMachine server, Machine master, long leaderSince) {
+    private boolean isLongDead(VolumeMachine server, Machine master, long leaderSince) {
         if (server.machine.isUp()) return false;
         long since = Math.max(leaderSince, server.machine.deadSinceNanos);
         boolean cut = network.isCut(master, server.machine) || network.isCut(server.machine, master);
-        boolean refuses = !cut && !server.machine.vanished && master.isUndisturbed(time.nanos(), time.nanos() - since);
+        boolean refuses = !cut && !server.machine.poweredOff && master.isUndisturbed(time.nanos(), time.nanos() - since);
         if (refuses && time.nanos() - since > RESET_NANOS) return true;
         boolean wasPresumed = server.machine.deadSinceNanos < leaderSince;
         long couldNotice = time.nanos() - Math.max(since, master.resumedNanos);

@@ -4,8 +4,8 @@ import dev.kelpfs.consensus.raft.ElectionDelay;
 import dev.kelpfs.consensus.raft.LeadershipLease;
 import dev.kelpfs.master.simulation.ConsensusDisk.Entry;
 import dev.kelpfs.master.simulation.RaftMessage.Append;
-import dev.kelpfs.master.simulation.RaftMessage.Appended;
-import dev.kelpfs.master.simulation.RaftMessage.AskVote;
+import dev.kelpfs.master.simulation.RaftMessage.AppendResponse;
+import dev.kelpfs.master.simulation.RaftMessage.RequestVote;
 import dev.kelpfs.master.simulation.RaftMessage.TakeOver;
 import dev.kelpfs.master.simulation.RaftMessage.Vote;
 import dev.kelpfs.wire.kelp.MasterCommand;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * quorum, and leadership transfer. Reports its decisions to {@link SimulatedLog}.
  */
 final class ConsensusNode {
-    static final Duration MIN_ELECTION = Duration.ofMillis(300);
-    private static final Duration BEAT = Duration.ofMillis(100);
+    static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(300);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(100);
     private static final int SYNC_NANOS = 3_000_000;
     private static final int SLOW_SYNC_NANOS = 150_000_000;
-    private static final double SLOW_SYNC = 0.02;
+    private static final double SLOW_SYNC_PROBABILITY = 0.02;
 
     /** Sends messages to the other nodes. */
-    interface Post {
+    interface Transport {
         void send(String to, RaftMessage message);
     }
 
@@ -38,52 +38,52 @@ final class ConsensusNode {
 
     private final String self;
     private final List<String> members;
-    private final SimulatedProcess life;
+    private final SimulatedProcess process;
     private final ConsensusDisk disk;
     private final SplittableRandom random;
-    private final Post post;
+    private final Transport transport;
     private final SimulatedLog log;
     final LeadershipLease<String> lease;
 
     private Role role = Role.FOLLOWER;
     private @Nullable String leader;
-    private long heardNanos;
+    private long lastHeardNanos;
     private ElectionDelay delay = ElectionDelay.NONE;
     private long leaderTerm;
     private int committed;
     private int firstOfTerm;
     private VirtualTime.@Nullable Timer election;
     private final Set<String> votes = new HashSet<>();
-    private boolean trial;
+    private boolean preVote;
     private boolean forced;
-    private final Map<String, Integer> known = new HashMap<>();
-    private final Map<String, Integer> next = new HashMap<>();
-    private final Map<String, Long> answered = new HashMap<>();
+    private final Map<String, Integer> matchIndex = new HashMap<>();
+    private final Map<String, Integer> nextIndex = new HashMap<>();
+    private final Map<String, Long> lastResponseNanos = new HashMap<>();
 
     ConsensusNode(
-            String self, List<String> members, SimulatedProcess life, ConsensusDisk disk, SplittableRandom random, Post post,
+            String self, List<String> members, SimulatedProcess process, ConsensusDisk disk, SplittableRandom random, Transport transport,
             SimulatedLog log) {
         this.self = self;
         this.members = members;
-        this.life = life;
+        this.process = process;
         this.disk = disk;
         this.random = random;
-        this.post = post;
+        this.transport = transport;
         this.log = log;
-        this.lease = new LeadershipLease<>(life, MIN_ELECTION);
+        this.lease = new LeadershipLease<>(process, MIN_ELECTION_TIMEOUT);
         this.committed = disk.snapshotIndex;
-        this.heardNanos = life.nanos() - MIN_ELECTION.toNanos();
+        this.lastHeardNanos = process.nanos() - MIN_ELECTION_TIMEOUT.toNanos();
     }
 
     void start() {
-        awaitElection();
+        resetElectionTimer();
     }
 
     long term() {
         return disk.term;
     }
 
-    boolean leads() {
+    boolean isLeader() {
         return role == Role.LEADER;
     }
 
@@ -101,26 +101,26 @@ final class ConsensusNode {
     }
 
     void receive(String from, RaftMessage message) {
-        boolean isTrial = message instanceof AskVote(var _, var _, var _, boolean asTrial, var _) && asTrial;
-        boolean keepsTerm = isTrial || message instanceof AskVote ask && !mayVote(ask);
-        if (message.term() > disk.term && !keepsTerm) follow(message.term(), null);
+        boolean isPreVote = message instanceof RequestVote(var _, var _, var _, boolean asTrial, var _) && asTrial;
+        boolean keepsTerm = isPreVote || message instanceof RequestVote requestVote && !mayVote(requestVote);
+        if (message.term() > disk.term && !keepsTerm) becomeFollower(message.term(), null);
         switch (message) {
-            case AskVote ask -> asked(from, ask);
-            case Vote vote -> voted(from, vote);
-            case Append append -> appended(from, append);
-            case Appended answer -> confirmed(from, answer);
+            case RequestVote requestVote -> onVoteRequest(from, requestVote);
+            case Vote vote -> onVote(from, vote);
+            case Append append -> onAppend(from, append);
+            case AppendResponse response -> onAppendResponse(from, response);
             case TakeOver order -> {
-                if (order.term() == disk.term) stand(true);
+                if (order.term() == disk.term) startElection(true);
             }
         }
     }
 
     /** Called when the leader's process has exited. */
-    void leaderIsGone(String gone, long itsTerm) {
-        if (disk.term == itsTerm && gone.equals(leader)) stand(true);
+    void onLeaderExit(String gone, long goneTerm) {
+        if (disk.term == goneTerm && gone.equals(leader)) startElection(true);
     }
 
-    private void follow(long term, @Nullable String newLeader) {
+    private void becomeFollower(long term, @Nullable String newLeader) {
         if (term > disk.term) {
             disk.term = term;
             disk.votedFor = null;
@@ -130,40 +130,40 @@ final class ConsensusNode {
         leader = newLeader;
         if (newLeader != null) noteLeader(term);
         if (deposed) log.deposed();
-        if (deposed || election == null) awaitElection();
-        log.standingMayHaveChanged();
+        if (deposed || election == null) resetElectionTimer();
+        log.checkLeadership();
     }
 
-    private void awaitElection() {
+    private void resetElectionTimer() {
         if (election != null) election.cancel();
-        Duration timeout = MIN_ELECTION.plusNanos(random.nextLong(MIN_ELECTION.toNanos()));
+        Duration timeout = MIN_ELECTION_TIMEOUT.plusNanos(random.nextLong(MIN_ELECTION_TIMEOUT.toNanos()));
         // The extra delay applies only while there is a leader.
-        election = life.after(leader == null ? timeout : timeout.plus(delay.at(life.nanos())), () -> stand(false));
+        election = process.after(leader == null ? timeout : timeout.plus(delay.at(process.nanos())), () -> startElection(false));
     }
 
     private void noteLeader(long term) {
         if (term == leaderTerm) return;
-        if (leaderTerm > 0) delay = delay.afterChange(life.nanos());
+        if (leaderTerm > 0) delay = delay.afterChange(process.nanos());
         leaderTerm = term;
     }
 
     /** Returns how long other masters may stay silent. */
     private long toleratedNanos(Duration timeout) {
-        return timeout.plus(delay.at(life.nanos())).toNanos();
+        return timeout.plus(delay.at(process.nanos())).toNanos();
     }
 
-    private void stand(boolean isForced) {
+    private void startElection(boolean isForced) {
         if (role == Role.LEADER) return;
         role = Role.CANDIDATE;
         forced = isForced;
-        trial = !isForced;
+        preVote = !isForced;
         leader = null;
         votes.clear();
         votes.add(self);
-        if (!trial) beginTerm();
-        ask();
-        awaitElection();
-        log.standingMayHaveChanged();
+        if (!preVote) beginTerm();
+        requestVote();
+        resetElectionTimer();
+        log.checkLeadership();
     }
 
     private void beginTerm() {
@@ -171,87 +171,87 @@ final class ConsensusNode {
         disk.votedFor = self;
     }
 
-    private void ask() {
+    private void requestVote() {
         if (members.size() == 1) {
-            lead();
+            becomeLeader();
             return;
         }
-        AskVote question = new AskVote(trial ? disk.term + 1 : disk.term, disk.last(), disk.termAt(disk.last()), trial, forced);
-        members.stream().filter(member -> !member.equals(self)).forEach(member -> post.send(member, question));
+        RequestVote request = new RequestVote(preVote ? disk.term + 1 : disk.term, disk.last(), disk.termAt(disk.last()), preVote, forced);
+        members.stream().filter(member -> !member.equals(self)).forEach(member -> transport.send(member, request));
     }
 
     /** Returns false if this node has heard from a leader recently; the leader's lease depends on this. */
-    private boolean mayVote(AskVote ask) {
-        return ask.forced() || role != Role.LEADER && life.nanos() - heardNanos >= toleratedNanos(MIN_ELECTION);
+    private boolean mayVote(RequestVote requestVote) {
+        return requestVote.forced() || role != Role.LEADER && process.nanos() - lastHeardNanos >= toleratedNanos(MIN_ELECTION_TIMEOUT);
     }
 
-    private void asked(String from, AskVote ask) {
-        boolean complete = ask.lastTerm() > disk.termAt(disk.last())
-                || ask.lastTerm() == disk.termAt(disk.last()) && ask.lastIndex() >= disk.last();
-        boolean free = ask.trial() ? ask.term() > disk.term
-                : ask.term() == disk.term && (disk.votedFor == null || disk.votedFor.equals(from));
-        boolean granted = mayVote(ask) && complete && free;
-        if (granted && !ask.trial()) {
+    private void onVoteRequest(String from, RequestVote requestVote) {
+        boolean complete = requestVote.lastTerm() > disk.termAt(disk.last())
+                || requestVote.lastTerm() == disk.termAt(disk.last()) && requestVote.lastIndex() >= disk.last();
+        boolean free = requestVote.preVote() ? requestVote.term() > disk.term
+                : requestVote.term() == disk.term && (disk.votedFor == null || disk.votedFor.equals(from));
+        boolean granted = mayVote(requestVote) && complete && free;
+        if (granted && !requestVote.preVote()) {
             disk.votedFor = from;
-            awaitElection();
+            resetElectionTimer();
         }
-        post.send(from, new Vote(disk.term, ask.term(), ask.trial(), granted));
+        transport.send(from, new Vote(disk.term, requestVote.term(), requestVote.preVote(), granted));
     }
 
-    private void voted(String from, Vote vote) {
-        long wanted = trial ? disk.term + 1 : disk.term;
-        if (role != Role.CANDIDATE || vote.trial() != trial || vote.askedTerm() != wanted || !vote.granted()) return;
+    private void onVote(String from, Vote vote) {
+        long wanted = preVote ? disk.term + 1 : disk.term;
+        if (role != Role.CANDIDATE || vote.preVote() != preVote || vote.requestedTerm() != wanted || !vote.granted()) return;
         votes.add(from);
         if (votes.size() <= members.size() / 2) return;
-        if (trial) {
-            trial = false;
+        if (preVote) {
+            preVote = false;
             votes.clear();
             votes.add(self);
             beginTerm();
-            ask();
+            requestVote();
         } else {
-            lead();
+            becomeLeader();
         }
     }
 
-    private void lead() {
+    private void becomeLeader() {
         role = Role.LEADER;
         leader = self;
         noteLeader(disk.term);
         if (election != null) election.cancel();
         election = null;
-        known.clear();
-        next.clear();
-        answered.clear();
+        matchIndex.clear();
+        nextIndex.clear();
+        lastResponseNanos.clear();
         for (String member : members) {
-            next.put(member, disk.last());
-            answered.put(member, life.nanos());
+            nextIndex.put(member, disk.last());
+            lastResponseNanos.put(member, process.nanos());
         }
         append(null);
         firstOfTerm = disk.last();
         log.elected(disk.term);
-        beat(disk.term);
+        heartbeat(disk.term);
     }
 
-    private void beat(long term) {
+    private void heartbeat(long term) {
         if (role != Role.LEADER || disk.term != term) return;
         long reached = members.stream()
                 .filter(member -> member.equals(self)
-                        || life.nanos() - answered.get(member) < toleratedNanos(MIN_ELECTION.plus(MIN_ELECTION)))
+                        || process.nanos() - lastResponseNanos.get(member) < toleratedNanos(MIN_ELECTION_TIMEOUT.plus(MIN_ELECTION_TIMEOUT)))
                 .count();
         if (reached <= members.size() / 2) {
-            follow(disk.term, null);
+            becomeFollower(disk.term, null);
             return;
         }
         replicate();
-        life.after(BEAT, () -> beat(term));
+        process.after(HEARTBEAT_INTERVAL, () -> heartbeat(term));
     }
 
     private void replicate() {
         for (String member : members) {
             if (member.equals(self)) continue;
-            int from = next.get(member);
-            post.send(member, new Append(disk.term, from, disk.termAt(from), disk.after(from), committed, lease.now()));
+            int from = nextIndex.get(member);
+            transport.send(member, new Append(disk.term, from, disk.termAt(from), disk.after(from), committed, lease.now()));
         }
     }
 
@@ -262,7 +262,7 @@ final class ConsensusNode {
         long term = disk.term;
         sync(index, () -> {
             if (role != Role.LEADER || disk.term != term) return;
-            known.merge(self, index, Math::max);
+            matchIndex.merge(self, index, Math::max);
             commit();
         });
         if (command != null) replicate();
@@ -271,25 +271,25 @@ final class ConsensusNode {
 
     private void sync(int index, Runnable then) {
         long term = disk.termAt(index);
-        int length = random.nextInt(random.nextDouble() < SLOW_SYNC ? SLOW_SYNC_NANOS : SYNC_NANOS);
-        life.after(Duration.ofNanos(length), () -> {
+        int length = random.nextInt(random.nextDouble() < SLOW_SYNC_PROBABILITY ? SLOW_SYNC_NANOS : SYNC_NANOS);
+        process.after(Duration.ofNanos(length), () -> {
             if (disk.last() >= index && disk.termAt(index) == term) disk.synced = Math.max(disk.synced, index);
             then.run();
         });
     }
 
-    private void appended(String from, Append append) {
+    private void onAppend(String from, Append append) {
         if (append.term() < disk.term) {
-            post.send(from, new Appended(disk.term, false, 0, append.sentNanos()));
+            transport.send(from, new AppendResponse(disk.term, false, 0, append.sentNanos()));
             return;
         }
-        if (role != Role.FOLLOWER || !from.equals(leader)) follow(append.term(), from);
-        else delay = delay.afterPause(Duration.ofNanos(life.nanos() - heardNanos).minus(BEAT), life.nanos());
-        heardNanos = life.nanos();
-        awaitElection();
+        if (role != Role.FOLLOWER || !from.equals(leader)) becomeFollower(append.term(), from);
+        else delay = delay.afterPause(Duration.ofNanos(process.nanos() - lastHeardNanos).minus(HEARTBEAT_INTERVAL), process.nanos());
+        lastHeardNanos = process.nanos();
+        resetElectionTimer();
         boolean fits = append.previousIndex() <= disk.last() && disk.termAt(append.previousIndex()) == append.previousTerm();
         if (!fits) {
-            post.send(from, new Appended(disk.term, false, Math.min(disk.last(), append.previousIndex() - 1), append.sentNanos()));
+            transport.send(from, new AppendResponse(disk.term, false, Math.min(disk.last(), append.previousIndex() - 1), append.sentNanos()));
             return;
         }
         int index = append.previousIndex();
@@ -313,19 +313,19 @@ final class ConsensusNode {
             committed = now;
             log.committed(committed);
         }
-        post.send(from, new Appended(disk.term, true, last, append.sentNanos()));
+        transport.send(from, new AppendResponse(disk.term, true, last, append.sentNanos()));
     }
 
-    private void confirmed(String from, Appended answer) {
-        if (role != Role.LEADER || answer.term() != disk.term) return;
-        answered.put(from, life.nanos());
-        lease.responded(from, answer.term(), answer.sentNanos());
-        if (!answer.taken()) {
-            next.put(from, Math.max(0, Math.min(next.get(from), answer.last())));
+    private void onAppendResponse(String from, AppendResponse response) {
+        if (role != Role.LEADER || response.term() != disk.term) return;
+        lastResponseNanos.put(from, process.nanos());
+        lease.responded(from, response.term(), response.sentNanos());
+        if (!response.accepted()) {
+            nextIndex.put(from, Math.max(0, Math.min(nextIndex.get(from), response.last())));
             return;
         }
-        known.merge(from, answer.last(), Math::max);
-        next.merge(from, answer.last(), Math::max);
+        matchIndex.merge(from, response.last(), Math::max);
+        nextIndex.merge(from, response.last(), Math::max);
         commit();
     }
 
@@ -333,7 +333,7 @@ final class ConsensusNode {
         int best = committed;
         for (int index = disk.last(); index > committed; index--) {
             int candidate = index;
-            long have = members.stream().filter(member -> known.getOrDefault(member, 0) >= candidate).count();
+            long have = members.stream().filter(member -> matchIndex.getOrDefault(member, 0) >= candidate).count();
             if (have > members.size() / 2 && disk.termAt(index) == disk.term) {
                 best = index;
                 break;
@@ -345,10 +345,10 @@ final class ConsensusNode {
     }
 
     /** Transfers leadership to the follower with the longest log. */
-    void handOver() {
+    void transferLeadership() {
         if (role != Role.LEADER) return;
-        members.stream().filter(member -> !member.equals(self) && life.nanos() - answered.get(member) < MIN_ELECTION.toNanos())
-                .max((a, b) -> Integer.compare(known.getOrDefault(a, 0), known.getOrDefault(b, 0)))
-                .ifPresent(member -> post.send(member, new TakeOver(disk.term)));
+        members.stream().filter(member -> !member.equals(self) && process.nanos() - lastResponseNanos.get(member) < MIN_ELECTION_TIMEOUT.toNanos())
+                .max((a, b) -> Integer.compare(matchIndex.getOrDefault(a, 0), matchIndex.getOrDefault(b, 0)))
+                .ifPresent(member -> transport.send(member, new TakeOver(disk.term)));
     }
 }

@@ -8,13 +8,13 @@ import java.util.SplittableRandom;
 
 /** Injects random, possibly overlapping faults. Every fault heals after a delay, or at the end of the run. */
 final class FaultInjector {
-    private static final int MIN_PAUSE_MILLIS = 100;
-    private static final int DEFAULT_PAUSE_MILLIS = 2500;
+    private static final int MIN_INTERVAL_MILLIS = 100;
+    private static final int INTERVAL_JITTER_MILLIS = 2500;
 
     private final Simulation.World world;
     private final SplittableRandom random;
     private final List<Machine> clients;
-    private boolean over;
+    private boolean stopped;
 
     FaultInjector(Simulation.World world, List<Machine> clients, Seed seed) {
         this.world = world;
@@ -23,8 +23,8 @@ final class FaultInjector {
     }
 
     void begin() {
-        world.time().after(millis(MIN_PAUSE_MILLIS, DEFAULT_PAUSE_MILLIS), () -> {
-            if (over) return;
+        world.time().after(millis(MIN_INTERVAL_MILLIS, INTERVAL_JITTER_MILLIS), () -> {
+            if (stopped) return;
             next();
             begin();
         });
@@ -32,14 +32,14 @@ final class FaultInjector {
 
     /** Heals all faults. */
     void end() {
-        over = true;
+        stopped = true;
         world.history().note("fault injection ends");
         List<Machine> all = machines();
         for (Machine from : all) {
             for (Machine to : all) world.network().heal(from, to);
         }
-        masters().forEach(this::mend);
-        world.cluster().servers.forEach(this::mend);
+        masters().forEach(this::recover);
+        world.cluster().servers.forEach(this::recover);
     }
 
     private void next() {
@@ -67,15 +67,15 @@ final class FaultInjector {
             }
             case 9 -> isolate(random.nextBoolean() ? leaderOrAny().machine : anyMaster().machine);
             case 10 -> isolate(anyServer().machine);
-            case 11 -> separate();
+            case 11 -> partitionPair();
             case 12 -> anyServer().cutConnections();
-            case 13 -> jumpOrRestartAll();
-            case 14 -> leaderOrAny().refuseProposalsFor(Duration.ofNanos(millis(500, 6000)));
+            case 13 -> skewClockOrRestartMasters();
+            case 14 -> leaderOrAny().rejectProposalsFor(Duration.ofNanos(millis(500, 6000)));
             default -> throw new IllegalStateException("unknown fault type");
         }
     }
 
-    private void jumpOrRestartAll() {
+    private void skewClockOrRestartMasters() {
         if (random.nextInt(3) == 0) {
             world.history().note("all masters die");
             masters().forEach(master -> kill(master, true));
@@ -92,14 +92,14 @@ final class FaultInjector {
         world.history().note(master + (withPower ? " is killed" : " loses power"));
         kill(master.machine, withPower);
         if (withPower) master.announceDeath();
-        world.time().after(millis(500, 8000), () -> mend(master));
+        world.time().after(millis(500, 8000), () -> recover(master));
     }
 
     private void kill(VolumeMachine server, boolean withPower) {
         if (!server.machine.isUp()) return;
         world.history().note(server + (withPower ? " is killed" : " loses power"));
         kill(server.machine, withPower);
-        world.time().after(millis(500, 12_000), () -> mend(server));
+        world.time().after(millis(500, 12_000), () -> recover(server));
     }
 
     private void kill(Machine machine, boolean withPower) {
@@ -107,12 +107,12 @@ final class FaultInjector {
         if (!withPower) world.network().powerLost(machine);
     }
 
-    private void mend(MasterMachine master) {
+    private void recover(MasterMachine master) {
         if (!master.machine.isUp()) master.start(masters());
         resume(master.machine);
     }
 
-    private void mend(VolumeMachine server) {
+    private void recover(VolumeMachine server) {
         if (!server.machine.isUp()) {
             if (random.nextInt(3) == 0) server.loseEmptyVolume();
             server.start();
@@ -121,23 +121,23 @@ final class FaultInjector {
     }
 
     private void pause(Machine machine) {
-        SimulatedProcess life = machine.life;
-        if (life == null || life.isPaused()) return;
+        SimulatedProcess process = machine.process;
+        if (process == null || process.isPaused()) return;
         world.history().note(machine + " is paused");
-        machine.troubled(world.time().nanos());
-        life.pauseAfter(random.nextBoolean() ? 0 : random.nextInt(30));
+        machine.recordFault(world.time().nanos());
+        process.pauseAfter(random.nextBoolean() ? 0 : random.nextInt(30));
         world.time().after(random.nextBoolean() ? millis(50, 1000) : millis(1000, 10_000), () -> resume(machine));
     }
 
     private void resume(Machine machine) {
-        SimulatedProcess life = machine.life;
-        if (life == null) return;
-        if (life.isPaused()) {
+        SimulatedProcess process = machine.process;
+        if (process == null) return;
+        if (process.isPaused()) {
             world.history().note(machine + " resumes");
             machine.resumedNanos = world.time().nanos();
         }
-        machine.troubled(world.time().nanos());
-        life.resume();
+        machine.recordFault(world.time().nanos());
+        process.resume();
     }
 
     /** Isolates a machine from some or all others, in one or both directions. */
@@ -158,7 +158,7 @@ final class FaultInjector {
     }
 
     /** Partitions two machines from each other. */
-    private void separate() {
+    private void partitionPair() {
         Machine master = anyMaster().machine;
         List<Machine> all = machines();
         Machine other = all.get(random.nextInt(all.size()));
@@ -199,7 +199,7 @@ final class FaultInjector {
         return all;
     }
 
-    private long millis(int least, int more) {
-        return (least + random.nextInt(more)) * 1_000_000L;
+    private long millis(int min, int jitter) {
+        return (min + random.nextInt(jitter)) * 1_000_000L;
     }
 }

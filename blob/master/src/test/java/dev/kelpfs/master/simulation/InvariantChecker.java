@@ -39,7 +39,7 @@ final class InvariantChecker {
     /** Maps the first key of each range to the term in which it was reserved. */
     private final NavigableMap<Long, Long> reservedIn = new TreeMap<>();
     private final Set<AssignResponse> forwarded = Collections.newSetFromMap(new IdentityHashMap<>());
-    private @Nullable String broken;
+    private @Nullable String violation;
     private @Nullable Throwable cause;
     private long fingerprint;
     private long issuedTerm;
@@ -77,8 +77,8 @@ final class InvariantChecker {
     }
 
     void bug(String where, Throwable bug) {
-        if (broken != null) return;
-        broken = "no thread dies: uncaught exception in " + where;
+        if (violation != null) return;
+        violation = "no thread dies: uncaught exception in " + where;
         cause = bug;
     }
 
@@ -88,14 +88,14 @@ final class InvariantChecker {
      * @param invariant description of the invariant
      * @param actual what happened instead
      */
-    void isBroken(String invariant, String instead) {
-        if (broken != null) return;
+    void reportViolation(String invariant, String actual) {
+        if (violation != null) return;
         note("BROKEN");
-        broken = invariant + ": " + instead;
+        violation = invariant + ": " + actual;
     }
 
     boolean isIntact() {
-        return broken == null;
+        return violation == null;
     }
 
     /**
@@ -104,7 +104,7 @@ final class InvariantChecker {
      * @throws InvariantViolationException if an invariant was violated
      */
     void check() {
-        if (broken != null) throw new BrokenInvariantException(broken + "\n  " + String.join("\n  ", tail), cause);
+        if (violation != null) throw new InvariantViolationException(violation + "\n  " + String.join("\n  ", tail), cause);
     }
 
     /** Returns a hash of all events, for comparing runs. */
@@ -119,25 +119,25 @@ final class InvariantChecker {
     void elected(Machine master, long term) {
         note(master + " is elected for term " + term);
         Machine other = leaders.putIfAbsent(term, master);
-        if (other != null && other != master) isBroken("a term has one leader", "term " + term + " has " + other + " and " + master);
+        if (other != null && other != master) reportViolation("a term has one leader", "term " + term + " has " + other + " and " + master);
     }
 
-    void stands(Machine master, Leadership now) {
+    void leadershipChanged(Machine master, Leadership now) {
         note(master + " is " + now);
-        cluster().stands(master, now);
+        cluster().leadershipChanged(master, now);
     }
 
     /** Called when a master has applied a log entry. */
     void applied(int index, Entry entry, ApplyResult applied) {
         if (index <= appliedEntries.size()) {
-            if (appliedEntries.get(index - 1) != entry) isBroken("all masters apply the same entries", "entry " + index + " differs: " + entry);
+            if (appliedEntries.get(index - 1) != entry) reportViolation("all masters apply the same entries", "entry " + index + " differs: " + entry);
         } else if (index == appliedEntries.size() + 1) {
             appliedEntries.add(entry);
             if (applied instanceof ApplyResult.KeysReserved(long first, long count)) reserved(entry.term(), first, count);
             MasterCommand command = entry.command();
             if (command != null) files().registered(command.getChangeRegistry());
         } else {
-            isBroken("entries are applied in order", "entry " + index + " after " + appliedEntries.size());
+            reportViolation("entries are applied in order", "entry " + index + " after " + appliedEntries.size());
         }
     }
 
@@ -148,39 +148,39 @@ final class InvariantChecker {
 
     /** Called when a process has sent a response. */
     void sent(Machine by, Object message) {
-        if (!(message instanceof AssignResponse answer) || answer.getFid().isEmpty()) return;
+        if (!(message instanceof AssignResponse response) || response.getFid().isEmpty()) return;
         // Followers forward the leader's responses.
-        if (forwarded.add(answer)) issued(by, answer);
+        if (forwarded.add(response)) issued(by, response);
     }
 
-    private void issued(Machine by, AssignResponse answer) {
-        FileId id = FileId.parse(answer.getFid());
+    private void issued(Machine by, AssignResponse response) {
+        FileId id = FileId.parse(response.getFid());
         long first = id.key().bits();
-        long last = first + answer.getCount() - 1;
+        long last = first + response.getCount() - 1;
         issued++;
-        note(by + " assigns " + answer.getFid() + " and " + (answer.getCount() - 1) + " more on " + cluster().names(answer));
+        note(by + " assigns " + response.getFid() + " and " + (response.getCount() - 1) + " more on " + cluster().names(response));
         Map.Entry<Long, Long> before = keys.floorEntry(last);
         if (before != null && before.getValue() >= first) {
-            isBroken("keys are allocated only once", by + " allocated " + first + " to " + last + " after " + before);
+            reportViolation("keys are allocated only once", by + " allocated " + first + " to " + last + " after " + before);
         }
         keys.put(first, last);
         int volume = id.volume().bits();
         cluster().holdersOf(volume).stream().filter(server -> server.store.holdsAny(volume, first, last)).findAny().ifPresent(server ->
-                isBroken("keys already in a volume are not allocated", by + " allocated " + first + " in volume " + volume + " on " + server));
+                reportViolation("keys already in a volume are not allocated", by + " allocated " + first + " in volume " + volume + " on " + server));
         MasterMachine master = cluster().master(by);
         if (!(master.log().leadership() instanceof Leadership.Leading(long term))) {
-            isBroken("only the leader allocates keys", by + " is " + master.log().leadership());
+            reportViolation("only the leader allocates keys", by + " is " + master.log().leadership());
             return;
         }
-        if (!master.log().holdsLease()) isBroken("keys are allocated only under the lease", by + " lost its lease for term " + term);
+        if (!master.log().holdsLease()) reportViolation("keys are allocated only under the lease", by + " lost its lease for term " + term);
         Map.Entry<Long, Long> range = reservedIn.floorEntry(first);
         if (range == null || range.getValue() != term) {
-            isBroken("keys come from a range reserved in the current term", by + " allocated " + first + " in term " + term + " from range " + range);
+            reportViolation("keys come from a range reserved in the current term", by + " allocated " + first + " in term " + term + " from range " + range);
         }
-        if (leaders.get(term) != by) isBroken("only an elected master allocates keys", by + " in term " + term);
-        if (term < issuedTerm) isBroken("no master allocates keys after a later leader has done so", by + " in term " + term + " after " + issuedTerm);
+        if (leaders.get(term) != by) reportViolation("only an elected master allocates keys", by + " in term " + term);
+        if (term < issuedTerm) reportViolation("no master allocates keys after a later leader has done so", by + " in term " + term + " after " + issuedTerm);
         issuedTerm = Math.max(issuedTerm, term);
         files().issued(by, volume, first);
-        cluster().checkPlaces(master, term, volume, answer);
+        cluster().checkAssignment(master, term, volume, response);
     }
 }

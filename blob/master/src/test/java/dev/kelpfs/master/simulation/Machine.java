@@ -16,37 +16,37 @@ final class Machine {
     /** Offset of the wall clock. */
     Duration wallOffset = Duration.ZERO;
     /** The currently running process. */
-    @Nullable SimulatedProcess life;
+    @Nullable SimulatedProcess process;
     /** True while powered off: connection attempts are not even refused. */
-    boolean vanished;
+    boolean poweredOff;
     /** Time at which the process exited; valid only while no process is running. */
     long deadSinceNanos;
     /** Time of the last resume after a pause. */
     long resumedNanos;
     /** Time at which the machine's last fault started or ended. */
-    private long troubledNanos;
+    private long lastFaultNanos;
 
-    private final List<SimulatedCall<?, ?>> unanswered = new ArrayList<>();
+    private final List<SimulatedCall<?, ?>> pendingCalls = new ArrayList<>();
 
     Machine(String name, int port, double rate, long bootNanos) {
         this.name = name;
-        this.address = new ServerAddress(name, port, port + ServerAddress.GRPC_PORT_DISTANCE);
+        this.address = new ServerAddress(name, port, port + ServerAddress.GRPC_PORT_OFFSET);
         this.rate = rate;
         this.bootNanos = bootNanos;
     }
 
     boolean isUp() {
-        return life != null;
+        return process != null;
     }
 
-    void troubled(long nowNanos) {
-        troubledNanos = nowNanos;
+    void recordFault(long nowNanos) {
+        lastFaultNanos = nowNanos;
     }
 
     /** Returns whether the machine is running and has been fault-free for the given time. */
     boolean isUndisturbed(long nowNanos, long forNanos) {
-        SimulatedProcess now = life;
-        return now != null && !now.isPaused() && nowNanos - troubledNanos > forNanos;
+        SimulatedProcess now = process;
+        return now != null && !now.isPaused() && nowNanos - lastFaultNanos > forNanos;
     }
 
     /**
@@ -55,26 +55,26 @@ final class Machine {
      * @param withPower whether the machine stays up, so that connections are reset immediately
      */
     void kill(boolean withPower, long nowNanos) {
-        SimulatedProcess last = life;
+        SimulatedProcess last = process;
         if (last == null) return;
         List<SimulatedCall<?, ?>> cut = last.die();
-        life = null;
+        process = null;
         deadSinceNanos = nowNanos;
-        troubled(nowNanos);
+        recordFault(nowNanos);
         if (withPower) {
             cut.forEach(call -> call.resetBy(this));
         } else {
-            vanished = true;
-            unanswered.addAll(cut);
+            poweredOff = true;
+            pendingCalls.addAll(cut);
         }
     }
 
     /** Starts a new process and resets the connections of the previous one. */
-    void revive(SimulatedProcess next) {
-        vanished = false;
-        life = next;
-        unanswered.forEach(call -> call.resetBy(this));
-        unanswered.clear();
+    void boot(SimulatedProcess next) {
+        poweredOff = false;
+        process = next;
+        pendingCalls.forEach(call -> call.resetBy(this));
+        pendingCalls.clear();
     }
 
     @Override

@@ -21,7 +21,7 @@ final class MasterMachine {
     private final ConsensusDisk disk = new ConsensusDisk();
     private final Simulation.World world;
     private final Seed seed;
-    private int lives;
+    private int incarnations;
     private List<MasterMachine> all = List.of();
     private @Nullable SimulatedLog log;
     private @Nullable ConsensusNode node;
@@ -37,32 +37,32 @@ final class MasterMachine {
         world.history().note(machine + " starts");
         all = masters;
         disk.loseUnsynced();
-        SimulatedProcess life = new SimulatedProcess(machine, world.time(), world.history());
-        machine.revive(life);
-        machine.troubled(world.time().nanos());
-        Seed ofLife = seed.derive(lives++);
+        SimulatedProcess process = new SimulatedProcess(machine, world.time(), world.history());
+        machine.boot(process);
+        machine.recordFault(world.time().nanos());
+        Seed processSeed = seed.derive(incarnations++);
         Map<String, Machine> byName = masters.stream().collect(Collectors.toMap(each -> each.machine.name, each -> each.machine));
         Function<String, ServerAddress> addresses = name -> byName.get(name).address;
-        SimulatedLog opened = new SimulatedLog(life, disk, world.history(), ofLife.derive(0).random(), addresses);
+        SimulatedLog opened = new SimulatedLog(process, disk, world.history(), processSeed.derive(0).random(), addresses);
         List<String> members = masters.stream().map(each -> each.machine.name).toList();
-        ConsensusNode decider = new ConsensusNode(
-                machine.name, members, life, disk, ofLife.derive(1).random(), this::post, opened);
-        opened.decidedBy(decider);
+        ConsensusNode raft = new ConsensusNode(
+                machine.name, members, process, disk, processSeed.derive(1).random(), this::post, opened);
+        opened.attach(raft);
         log = opened;
-        node = decider;
-        life.start(() -> begin(life, opened, decider, ofLife));
+        node = raft;
+        process.start(() -> begin(process, opened, raft, processSeed));
     }
 
-    private void begin(SimulatedProcess life, SimulatedLog opened, ConsensusNode decider, Seed ofLife) {
-        decider.start();
+    private void begin(SimulatedProcess process, SimulatedLog opened, ConsensusNode raft, Seed processSeed) {
+        raft.start();
         ExecutorService threads = new SimulatedExecutor();
-        MasterParts made = new MasterParts(new MasterParts.World(
-                opened, machine.address, all.stream().map(each -> each.machine.address).toList(), "the cluster", life, life,
-                ofLife.derive(2).random(), SimulatedChannel.of(life, world.network(), world.history()), threads, decider::handOver));
-        made.services().forEach(life::serve);
-        parts = made;
+        MasterParts created = new MasterParts(new MasterParts.World(
+                opened, machine.address, all.stream().map(each -> each.machine.address).toList(), "the cluster", process, process,
+                processSeed.derive(2).random(), SimulatedChannel.of(process, world.network(), world.history()), threads, raft::transferLeadership));
+        created.services().forEach(process::serve);
+        parts = created;
         try {
-            made.start();
+            created.start();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -74,49 +74,49 @@ final class MasterMachine {
     }
 
     private void receive(String from, RaftMessage message) {
-        SimulatedProcess life = machine.life;
+        SimulatedProcess process = machine.process;
         ConsensusNode receiver = node;
-        if (life != null && receiver != null) life.start(() -> receiver.receive(from, message));
+        if (process != null && receiver != null) process.start(() -> receiver.receive(from, message));
     }
 
     /** Transfers leadership and stops. */
     void stop() {
-        SimulatedProcess life = machine.life;
+        SimulatedProcess process = machine.process;
         MasterParts running = parts;
-        if (life == null || running == null) return;
+        if (process == null || running == null) return;
         world.history().note(machine + " shuts down gracefully");
-        machine.troubled(world.time().nanos());
-        life.start(running::stop);
+        machine.recordFault(world.time().nanos());
+        process.start(running::stop);
     }
 
     /** Makes the log reject proposals for a while, even though this master is the leader. */
-    void refuseProposalsFor(Duration length) {
+    void rejectProposalsFor(Duration length) {
         SimulatedLog known = log;
         if (!machine.isUp() || known == null) return;
         world.history().note("the log of " + machine + " rejects proposals for " + length.toMillis() + " ms");
-        machine.troubled(world.time().nanos());
-        known.refuseProposalsFor(length);
+        machine.recordFault(world.time().nanos());
+        known.rejectProposalsFor(length);
     }
 
     /** Returns whether this master believes it is the leader, without checking its lease. */
-    boolean believesToLead() {
+    boolean believesItIsLeader() {
         ConsensusNode known = node;
-        return machine.isUp() && known != null && known.leads();
+        return machine.isUp() && known != null && known.isLeader();
     }
 
     /** Notifies the other masters that this process has exited; they start elections one after another. */
     void announceDeath() {
         ConsensusNode last = node;
-        if (last == null || !last.leads()) return;
+        if (last == null || !last.isLeader()) return;
         long term = last.term();
         long turn = 0;
         for (MasterMachine other : all) {
-            SimulatedProcess life = other.machine.life;
+            SimulatedProcess process = other.machine.process;
             ConsensusNode survivor = other.node;
-            if (other == this || life == null || survivor == null) continue;
+            if (other == this || process == null || survivor == null) continue;
             boolean hears = !world.network().isCut(machine, other.machine) && !world.network().isCut(other.machine, machine);
             long delay = 2_000_000 + turn * 100_000_000;
-            if (hears) world.time().after(delay, () -> life.start(() -> survivor.leaderIsGone(machine.name, term)));
+            if (hears) world.time().after(delay, () -> process.start(() -> survivor.onLeaderExit(machine.name, term)));
             turn++;
         }
     }

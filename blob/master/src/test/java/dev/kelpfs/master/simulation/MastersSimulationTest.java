@@ -17,23 +17,23 @@ class MastersSimulationTest {
     private static final long REPEATED_SEEDS = 100;
 
     @Test
-    void noInvariantIsBroken() {
+    void invariantsHold() {
         LongAdder files = new LongAdder();
-        LongAdder places = new LongAdder();
+        LongAdder assignments = new LongAdder();
         LongAdder steps = new LongAdder();
-        long rounds = SeededRounds.runInTurn("MastersSimulationTest", SEEDS, seed -> {
+        long rounds = SeededRounds.runSequentially("MastersSimulationTest", SEEDS, seed -> {
             Simulation.Outcome outcome = Simulation.run(seed);
             files.add(outcome.files());
-            places.add(outcome.placesGiven());
+            assignments.add(outcome.assignments());
             steps.add(outcome.steps());
         });
-        System.out.println(rounds + " clusters made " + places + " assignments and stored " + files + " files in " + steps + " steps");
+        System.out.println(rounds + " clusters made " + assignments + " assignments and stored " + files + " files in " + steps + " steps");
         assertThat(files.sum()).as("progress was made despite faults").isGreaterThan(rounds * 10);
     }
 
     @Test
-    void theSameSeedGivesTheSameRun() {
-        SeededRounds.runInTurn("MastersSimulationTest.same", REPEATED_SEEDS, seed ->
+    void sameSeedProducesSameRun() {
+        SeededRounds.runSequentially("MastersSimulationTest.same", REPEATED_SEEDS, seed ->
                 assertThat(Simulation.run(seed)).isEqualTo(Simulation.run(new Seed(seed.value()))));
     }
 }

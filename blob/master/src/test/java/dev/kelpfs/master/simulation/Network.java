@@ -16,10 +16,10 @@ final class Network {
     private static final long MIN_NANOS = 50_000;
     private static final int DEFAULT_NANOS = 1_500_000;
     private static final int SLOW_NANOS = 40_000_000;
-    private static final int RESENT_NANOS = 250_000_000;
-    private static final double SLOW = 0.03;
-    private static final double RESENT = 0.002;
-    private static final double LOST = 0.005;
+    private static final int RETRANSMIT_NANOS = 250_000_000;
+    private static final double SLOW_PROBABILITY = 0.03;
+    private static final double RETRANSMIT_PROBABILITY = 0.002;
+    private static final double LOSS_PROBABILITY = 0.005;
 
     private final VirtualTime time;
     private final Seed seed;
@@ -32,12 +32,12 @@ final class Network {
      * @param isReset whether it is a connection reset, which a machine sends whenever it is contacted on an unknown
      *     connection
      */
-    private record Waiting(Runnable sending, boolean isReset) {}
+    private record QueuedMessage(Runnable sending, boolean isReset) {}
 
     /** A one-way link between two machines. */
     private final class Link {
         private final SplittableRandom random;
-        private final List<Waiting> waiting = new ArrayList<>();
+        private final List<QueuedMessage> waiting = new ArrayList<>();
         private final Machine from;
         private final Machine to;
         private boolean cut;
@@ -72,7 +72,7 @@ final class Network {
 
         private void send(Runnable arrival, boolean isReset) {
             if (link.cut) {
-                link.waiting.add(new Waiting(() -> send(arrival, isReset), isReset));
+                link.waiting.add(new QueuedMessage(() -> send(arrival, isReset), isReset));
                 return;
             }
             lastArrival = Math.max(time.nanos() + delay(random), lastArrival + 1);
@@ -87,8 +87,8 @@ final class Network {
 
     private static long delay(SplittableRandom random) {
         double kind = random.nextDouble();
-        int most = kind < RESENT ? RESENT_NANOS : kind < SLOW ? SLOW_NANOS : DEFAULT_NANOS;
-        return MIN_NANOS + random.nextInt(most);
+        int max = kind < RETRANSMIT_PROBABILITY ? RETRANSMIT_NANOS : kind < SLOW_PROBABILITY ? SLOW_NANOS : DEFAULT_NANOS;
+        return MIN_NANOS + random.nextInt(max);
     }
 
     Network(VirtualTime time, Seed seed) {
@@ -131,7 +131,7 @@ final class Network {
         if (!link.cut) return;
         link.cut = false;
         mark(from, to);
-        List<Waiting> waiting = List.copyOf(link.waiting);
+        List<QueuedMessage> waiting = List.copyOf(link.waiting);
         link.waiting.clear();
         waiting.forEach(one -> one.sending.run());
     }
@@ -142,15 +142,15 @@ final class Network {
     }
 
     private void mark(Machine from, Machine to) {
-        from.troubled(time.nanos());
-        to.troubled(time.nanos());
+        from.recordFault(time.nanos());
+        to.recordFault(time.nanos());
     }
 
     /** Sends a single message, which may be lost. */
     void post(Machine from, Machine to, Runnable arrival) {
         Link link = link(from, to);
         long delay = delay(link.random);
-        boolean lost = link.random.nextDouble() < LOST;
+        boolean lost = link.random.nextDouble() < LOSS_PROBABILITY;
         if (!link.cut && !lost) time.after(delay, arrival);
     }
 }

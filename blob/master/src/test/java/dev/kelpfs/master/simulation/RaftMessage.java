@@ -12,9 +12,9 @@ sealed interface RaftMessage {
      * @param preVote true for a pre-vote, which changes no state
      * @param forced whether the leader has transferred leadership or its process has exited
      */
-    record AskVote(long term, int lastIndex, long lastTerm, boolean trial, boolean forced) implements RaftMessage {}
+    record RequestVote(long term, int lastIndex, long lastTerm, boolean preVote, boolean forced) implements RaftMessage {}
 
-    record Vote(long term, long askedTerm, boolean trial, boolean granted) implements RaftMessage {}
+    record Vote(long term, long requestedTerm, boolean preVote, boolean granted) implements RaftMessage {}
 
     /**
      * Replicates log entries.
@@ -29,7 +29,7 @@ sealed interface RaftMessage {
      *
      * @param last the follower's last matching index or, if it rejected the entries, the index to try next
      */
-    record Appended(long term, boolean taken, int last, long sentNanos) implements RaftMessage {}
+    record AppendResponse(long term, boolean accepted, int last, long sentNanos) implements RaftMessage {}
 
     /** Transfers leadership to the receiver. */
     record TakeOver(long term) implements RaftMessage {}

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
  */
 final class Recovery {
     /** SeaweedFS servers need up to 11 s, and several intermediate waits add up. */
-    static final Duration LONGEST = Duration.ofSeconds(40);
-    private static final Duration AGAIN = Duration.ofMillis(250);
+    static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
     private static final List<String> PLACEMENTS = List.of("000", "010");
 
     private final Simulation.World world;
     private final ClientMachine client;
     private String missing = "nothing attempted yet";
-    private boolean over;
+    private boolean done;
 
     Recovery(Simulation.World world, ClientMachine client) {
         this.world = world;
@@ -32,28 +32,28 @@ final class Recovery {
 
     void begin() {
         client.stop();
-        client.life().start(() -> {
+        client.process().start(() -> {
             try {
                 for (MasterMachine master : world.cluster().masters) {
-                    for (String placement : PLACEMENTS) awaitPlace(master, placement);
+                    for (String placement : PLACEMENTS) awaitAssignment(master, placement);
                     for (int volume : world.files().volumes()) awaitVolume(master, volume);
                     for (VolumeMachine server : world.cluster().servers) awaitRegistry(master, server);
                 }
                 world.files().all().forEach(file -> file.servers().forEach(server ->
                         world.files().read(file, server, server.store.holds(file.volume(), file.key()))));
-                over = true;
+                done = true;
             } catch (InterruptedException never) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    private void awaitPlace(MasterMachine master, String placement) throws InterruptedException {
+    private void awaitAssignment(MasterMachine master, String placement) throws InterruptedException {
         missing = master + " returns no assignment for " + placement;
-        Optional<AssignResponse> place = assign(master, placement);
-        while (place.isEmpty()) {
-            client.life().sleep(AGAIN);
-            place = assign(master, placement);
+        Optional<AssignResponse> assignment = assign(master, placement);
+        while (assignment.isEmpty()) {
+            client.process().sleep(RETRY_INTERVAL);
+            assignment = assign(master, placement);
         }
     }
 
@@ -66,7 +66,7 @@ final class Recovery {
         Optional<List<String>> found = client.lookUp(master.machine, volume);
         while (found.isEmpty() || !Set.copyOf(found.get()).equals(holders(volume))) {
             missing = master + " locates volume " + volume + " on " + found + " instead of " + holders(volume);
-            client.life().sleep(AGAIN);
+            client.process().sleep(RETRY_INTERVAL);
             found = client.lookUp(master.machine, volume);
         }
     }
@@ -81,7 +81,7 @@ final class Recovery {
             Set<Integer> held = server.store.list().stream().map(VolumeInformationMessage::getId).collect(Collectors.toSet());
             if (isUp && registered.equals(held)) return;
             missing = "the registry of " + master + " lists " + server + " as " + (isUp ? "up" : "down") + " with " + registered + " instead of " + held;
-            client.life().sleep(AGAIN);
+            client.process().sleep(RETRY_INTERVAL);
         }
     }
 
@@ -89,8 +89,8 @@ final class Recovery {
         return world.cluster().holdersOf(volume).stream().map(server -> server.machine.address.http()).collect(Collectors.toSet());
     }
 
-    boolean isOver() {
-        return over;
+    boolean isDone() {
+        return done;
     }
 
     String missing() {

@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated gRPC call between two processes. Messages are not serialized. */
 final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
 
     private final SimulatedProcess client;
     private final Machine target;
     private final InvariantChecker history;
     private final MethodDescriptor<Q, A> method;
     private final CallOptions options;
-    private final Network.Flow there;
-    private final Network.Flow back;
+    private final Network.Flow outbound;
+    private final Network.Flow inbound;
     private @Nullable Listener<A> listener;
-    private VirtualTime.@Nullable Timer limit;
-    private @Nullable InOrder inOrder;
-    private final List<Consumer<ServerSide>> untilConnected = new ArrayList<>();
+    private VirtualTime.@Nullable Timer timeout;
+    private @Nullable SerialExecutor callbacks;
+    private final List<Consumer<ServerSide>> pendingSteps = new ArrayList<>();
     private boolean neverConnected;
     private boolean closed;
     private @Nullable ServerSide server;
@@ -47,18 +47,18 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         this.history = history;
         this.method = method;
         this.options = options;
-        this.there = network.flow(client.machine, target);
-        this.back = network.flow(target, client.machine);
+        this.outbound = network.flow(client.machine, target);
+        this.inbound = network.flow(target, client.machine);
     }
 
     /** Runs the callbacks for one end of the call in order, on a thread of its process. */
-    private static final class InOrder implements Executor {
-        private final SimulatedProcess life;
+    private static final class SerialExecutor implements Executor {
+        private final SimulatedProcess process;
         private final Deque<Runnable> steps = new ArrayDeque<>();
         private boolean running;
 
-        InOrder(SimulatedProcess life) {
-            this.life = life;
+        SerialExecutor(SimulatedProcess process) {
+            this.process = process;
         }
 
         @Override
@@ -66,7 +66,7 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
             steps.add(step);
             if (running) return;
             running = true;
-            life.start(this::work);
+            process.start(this::work);
         }
 
         private void work() {
@@ -87,8 +87,8 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         listener = responses;
         client.opened(this);
         boolean timed = options.getDeadline() != null;
-        limit = client.after(timed ? deadline() : CONNECT_LIMIT, () -> timeIsUp(timed));
-        there.send(() -> connect(headers, FIRST_RETRY));
+        timeout = client.after(timed ? deadline() : CONNECT_TIMEOUT, () -> onTimeout(timed));
+        outbound.send(() -> connect(headers, INITIAL_BACKOFF));
     }
 
     /**
@@ -100,10 +100,10 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         return Duration.ofSeconds(Math.max(1, Math.ceilDiv(nanos, TimeUnit.SECONDS.toNanos(1))));
     }
 
-    private void timeIsUp(boolean isDeadline) {
+    private void onTimeout(boolean isDeadline) {
         if (isDeadline) {
             finish(Status.DEADLINE_EXCEEDED);
-            there.send(this::abandon);
+            outbound.send(this::abandon);
         } else if (server == null) {
             neverConnected = true;
             finish(Status.UNAVAILABLE.withCause(new ConnectException("connection timed out: " + target)));
@@ -114,31 +114,31 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
      * Connects to the target. A powered-off machine does not respond, so the attempt is retried with exponential
      * backoff.
      */
-    private void connect(Metadata headers, Duration nextRetry) {
+    private void connect(Metadata headers, Duration backoff) {
         if (neverConnected) return;
-        if (target.vanished) client.after(nextRetry, () -> connect(headers, nextRetry.multipliedBy(2)));
+        if (target.poweredOff) client.after(backoff, () -> connect(headers, backoff.multipliedBy(2)));
         else arrive(headers);
     }
 
     private void arrive(Metadata headers) {
-        SimulatedProcess life = target.life;
-        if (life == null) {
+        SimulatedProcess process = target.process;
+        if (process == null) {
             Status refused = Status.UNAVAILABLE.withDescription("io exception")
                     .withCause(new ConnectException("Connection refused: " + target));
-            back.send(() -> ended(refused));
+            inbound.send(() -> ended(refused));
             return;
         }
-        ServerMethodDefinition<?, ?> definition = life.method(method.getFullMethodName());
+        ServerMethodDefinition<?, ?> definition = process.method(method.getFullMethodName());
         if (definition == null) {
-            back.send(() -> ended(Status.UNIMPLEMENTED.withDescription(method.getFullMethodName())));
+            inbound.send(() -> ended(Status.UNIMPLEMENTED.withDescription(method.getFullMethodName())));
             return;
         }
-        ServerSide side = new ServerSide(life);
+        ServerSide side = new ServerSide(process);
         server = side;
-        life.opened(this);
+        process.opened(this);
         side.start(definition, headers);
-        untilConnected.forEach(step -> step.accept(side));
-        untilConnected.clear();
+        pendingSteps.forEach(step -> step.accept(side));
+        pendingSteps.clear();
     }
 
     @Override
@@ -146,23 +146,23 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
 
     @Override
     public void sendMessage(Q message) {
-        there.send(() -> toServer(side -> side.message(message)));
+        outbound.send(() -> toServer(side -> side.message(message)));
     }
 
     @Override
     public void halfClose() {
-        there.send(() -> toServer(ServerSide::halfClosed));
+        outbound.send(() -> toServer(ServerSide::halfClosed));
     }
 
     @Override
     public void cancel(@Nullable String message, @Nullable Throwable cause) {
         finish(Status.CANCELLED.withDescription(message).withCause(cause));
-        there.send(this::abandon);
+        outbound.send(this::abandon);
     }
 
     private void toServer(Consumer<ServerSide> step) {
         if (server != null) step.accept(server);
-        else if (!closed) untilConnected.add(step);
+        else if (!closed) pendingSteps.add(step);
     }
 
     /** Removes the call from both machines after it has ended. */
@@ -175,8 +175,8 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     /** Notifies the other end that the process on this machine was killed or its connection was reset. */
     void resetBy(Machine machine) {
         Status reset = Status.UNAVAILABLE.withDescription("Connection reset by peer");
-        if (machine != target) there.reset(this::abandon);
-        else back.reset(() -> ended(reset));
+        if (machine != target) outbound.reset(this::abandon);
+        else inbound.reset(() -> ended(reset));
     }
 
     /** Breaks the connection at both ends. */
@@ -194,31 +194,31 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private void finish(Status status) {
         if (closed) return;
         closed = true;
-        if (limit != null) limit.cancel();
+        if (timeout != null) timeout.cancel();
         deliver(responses -> responses.onClose(status, new Metadata()));
     }
 
     private void deliver(Consumer<Listener<A>> step) {
         Listener<A> responses = listener;
         if (responses == null || client.isDead()) return;
-        if (inOrder == null) inOrder = new InOrder(client);
+        if (callbacks == null) callbacks = new SerialExecutor(client);
         Executor executor = options.getExecutor();
         // Always deliver on one of the process's threads, so that delivery blocks while the process is paused.
-        if (executor == null) inOrder.execute(() -> step.accept(responses));
-        else inOrder.execute(() -> executor.execute(() -> step.accept(responses)));
+        if (executor == null) callbacks.execute(() -> step.accept(responses));
+        else callbacks.execute(() -> executor.execute(() -> step.accept(responses)));
     }
 
     /** The server side of the call. */
     private final class ServerSide extends ServerCall<Q, A> {
-        private final SimulatedProcess life;
-        private final InOrder steps;
+        private final SimulatedProcess process;
+        private final SerialExecutor steps;
         private ServerCall.@Nullable Listener<Q> handler;
         private boolean cancelled;
-        private boolean answered;
+        private boolean responded;
 
-        ServerSide(SimulatedProcess life) {
-            this.life = life;
-            this.steps = new InOrder(life);
+        ServerSide(SimulatedProcess process) {
+            this.process = process;
+            this.steps = new SerialExecutor(process);
         }
 
         /** The cast is safe: a handler registered under a method's name has that method's types. */
@@ -241,9 +241,9 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
         }
 
         void cancelled() {
-            if (cancelled || answered) return;
+            if (cancelled || responded) return;
             cancelled = true;
-            life.closed(SimulatedCall.this);
+            process.closed(SimulatedCall.this);
             steps.execute(() -> {
                 if (handler != null) handler.onCancel();
             });
@@ -257,19 +257,19 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
 
         @Override
         public void sendMessage(A message) {
-            if (life.isDead()) return;
-            history.sent(life.machine, message);
-            back.send(() -> {
+            if (process.isDead()) return;
+            history.sent(process.machine, message);
+            inbound.send(() -> {
                 if (!closed) deliver(responses -> responses.onMessage(message));
             });
         }
 
         @Override
         public void close(Status status, Metadata trailers) {
-            if (life.isDead() || answered) return;
-            answered = true;
-            back.send(() -> {
-                life.closed(SimulatedCall.this);
+            if (process.isDead() || responded) return;
+            responded = true;
+            inbound.send(() -> {
+                process.closed(SimulatedCall.this);
                 ended(status);
             });
         }

@@ -29,29 +29,29 @@ import org.jspecify.annotations.Nullable;
  * with longer delays.
  */
 final class SimulatedHeartbeat {
-    private static final Duration PULSE = Duration.ofSeconds(3);
-    private static final Duration AGAIN = Duration.ofMillis(200);
-    private static final Duration AGAIN_REFERENCE = Duration.ofSeconds(5);
+    private static final Duration PULSE_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(200);
+    private static final Duration SEAWEED_RECONNECT_DELAY = Duration.ofSeconds(5);
     private static final int SLOTS = 40;
 
     private final VolumeMachine server;
-    private final SimulatedProcess life;
+    private final SimulatedProcess process;
     private final List<Machine> masters;
     private final SplittableRandom random;
     private final RpcChannels channels;
-    private final Duration again;
+    private final Duration reconnectDelay;
     private long term = -1;
-    private int tries;
+    private int attempts;
     private @Nullable Stream current;
 
-    SimulatedHeartbeat(VolumeMachine server, SimulatedProcess life, List<Machine> masters, Simulation.World world,
+    SimulatedHeartbeat(VolumeMachine server, SimulatedProcess process, List<Machine> masters, Simulation.World world,
             SplittableRandom random) {
         this.server = server;
-        this.life = life;
+        this.process = process;
         this.masters = masters;
         this.random = random;
-        this.channels = SimulatedChannel.of(life, world.network(), world.history());
-        this.again = server.isKelp ? AGAIN : AGAIN_REFERENCE;
+        this.channels = SimulatedChannel.of(process, world.network(), world.history());
+        this.reconnectDelay = server.isKelp ? RECONNECT_DELAY : SEAWEED_RECONNECT_DELAY;
     }
 
     void start() {
@@ -64,22 +64,22 @@ final class SimulatedHeartbeat {
         MastersGrpc.newStub(channels.to(master.address)).watchLeader(WatchLeaderRequest.getDefaultInstance(), new StreamObserver<>() {
             @Override
             public void onNext(LeaderView view) {
-                told(view);
+                onLeaderView(view);
             }
 
             @Override
             public void onError(Throwable ended) {
-                life.after(AGAIN, () -> watch(master));
+                process.after(RECONNECT_DELAY, () -> watch(master));
             }
 
             @Override
             public void onCompleted() {
-                life.after(AGAIN, () -> watch(master));
+                process.after(RECONNECT_DELAY, () -> watch(master));
             }
         });
     }
 
-    private void told(LeaderView view) {
+    private void onLeaderView(LeaderView view) {
         if (view.getClusterId().isEmpty() || view.getTerm() < term) return;
         term = view.getTerm();
         if (view.getLeader().isEmpty()) return;
@@ -98,28 +98,28 @@ final class SimulatedHeartbeat {
     private void lost(Stream stream, Duration pause) {
         if (current != stream) return;
         current = null;
-        life.after(pause, () -> {
-            if (current == null) open(masters.get(tries++ % masters.size()).address);
+        process.after(pause, () -> {
+            if (current == null) open(masters.get(attempts++ % masters.size()).address);
         });
     }
 
     private void pulse() {
-        tell(beat -> {
+        report(beat -> {
             boolean full = random.nextInt(3) == 0;
             if (full) fullList(beat);
             else server.store.list().forEach(beat::addChangedVolumes);
             return beat.setMaxFileKey(server.store.largestKey()).addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(SLOTS));
         });
-        life.after(PULSE, this::pulse);
+        process.after(PULSE_INTERVAL, this::pulse);
     }
 
     /** Reports a change to the connected master. */
-    void tell(UnaryOperator<Heartbeat.Builder> change) {
+    void report(UnaryOperator<Heartbeat.Builder> change) {
         Stream open = current;
         if (open != null) open.send(change);
     }
 
-    void farewell() {
+    void deregister() {
         Stream open = current;
         if (open != null) open.sendRaw(Heartbeat.newBuilder().setHasNoVolumes(true).build());
     }
@@ -185,7 +185,7 @@ final class SimulatedHeartbeat {
                 ServerAddress leader = ServerAddress.parse(response.getLeader());
                 out = null;
                 current = null;
-                life.after(again, () -> {
+                process.after(reconnectDelay, () -> {
                     if (current == null) open(leader);
                 });
             } else if (response.getResendFullVolumeList()) {
@@ -196,13 +196,13 @@ final class SimulatedHeartbeat {
         @Override
         public void onError(Throwable ended) {
             out = null;
-            lost(this, again);
+            lost(this, reconnectDelay);
         }
 
         @Override
         public void onCompleted() {
             out = null;
-            lost(this, again);
+            lost(this, reconnectDelay);
         }
     }
 }

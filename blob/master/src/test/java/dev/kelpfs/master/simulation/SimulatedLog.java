@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  * when it lost leadership.
  */
 final class SimulatedLog implements StateLog {
-    private static final int NOTICED_NANOS = 20_000_000;
-    private static final int ENTRIES_BETWEEN_SNAPSHOTS = 15;
+    private static final int MAX_NOTIFY_DELAY_NANOS = 20_000_000;
+    private static final int SNAPSHOT_INTERVAL_ENTRIES = 15;
     /**
      * Out of this many proposals, one is rejected even though this master is the leader, and one fails even though it
      * may be committed.
      */
-    private static final int FAILURES = 80;
+    private static final int FAILURE_ODDS = 80;
 
     private record Proposal(long term, CompletableFuture<ApplyResult> result) {}
 
-    private final SimulatedProcess life;
+    private final SimulatedProcess process;
     private final ConsensusDisk disk;
     private final InvariantChecker history;
     private final SplittableRandom random;
@@ -47,14 +47,14 @@ final class SimulatedLog implements StateLog {
     private final NavigableMap<Integer, Proposal> open = new TreeMap<>();
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
-    private boolean noticing;
+    private boolean notificationPending;
     private boolean busy;
     private @Nullable ConsensusNode node;
 
     SimulatedLog(
-            SimulatedProcess life, ConsensusDisk disk, InvariantChecker history, SplittableRandom random,
+            SimulatedProcess process, ConsensusDisk disk, InvariantChecker history, SplittableRandom random,
             Function<String, ServerAddress> addresses) {
-        this.life = life;
+        this.process = process;
         this.disk = disk;
         this.history = history;
         this.random = random;
@@ -71,8 +71,8 @@ final class SimulatedLog implements StateLog {
         }
     }
 
-    void decidedBy(ConsensusNode decider) {
-        node = decider;
+    void attach(ConsensusNode raft) {
+        node = raft;
     }
 
     private ConsensusNode node() {
@@ -84,25 +84,25 @@ final class SimulatedLog implements StateLog {
     @Override
     public CompletableFuture<ApplyResult> propose(MasterCommand command) {
         CompletableFuture<ApplyResult> result = new CompletableFuture<>();
-        int luck = random.nextInt(FAILURES);
-        if (!node().leads() || luck == 0 || busy) {
+        int roll = random.nextInt(FAILURE_ODDS);
+        if (!node().isLeader() || roll == 0 || busy) {
             fail(result);
             return result;
         }
         int index = node().append(command);
-        if (luck == 1) fail(result);
+        if (roll == 1) fail(result);
         else open.put(index, new Proposal(node().term(), result));
         return result;
     }
 
     /** Rejects proposals for the given time. */
-    void refuseProposalsFor(Duration time) {
+    void rejectProposalsFor(Duration time) {
         busy = true;
-        life.after(time, () -> busy = false);
+        process.after(time, () -> busy = false);
     }
 
     private void fail(CompletableFuture<ApplyResult> result) {
-        life.start(() -> result.completeExceptionally(new NotCommittedException("leadership of " + life.machine.name + " is uncertain")));
+        process.start(() -> result.completeExceptionally(new NotCommittedException("leadership of " + process.machine.name + " is uncertain")));
     }
 
     @Override
@@ -118,7 +118,7 @@ final class SimulatedLog implements StateLog {
     @Override
     public boolean holdsLease() {
         return leadership instanceof Leadership.Leading(long term)
-                && node().lease.isValid(life.machine.name, node().members(), term);
+                && node().lease.isValid(process.machine.name, node().members(), term);
     }
 
     @Override
@@ -132,8 +132,8 @@ final class SimulatedLog implements StateLog {
 
     /** Called after winning an election; the term starts once all earlier entries are applied. */
     void elected(long term) {
-        history.elected(life.machine, term);
-        standingMayHaveChanged();
+        history.elected(process.machine, term);
+        checkLeadership();
     }
 
     /** Called after losing leadership; pending proposals may or may not be committed. */
@@ -141,7 +141,7 @@ final class SimulatedLog implements StateLog {
         List<Proposal> lost = List.copyOf(open.values());
         open.clear();
         lost.forEach(proposal -> fail(proposal.result));
-        standingMayHaveChanged();
+        checkLeadership();
     }
 
     /** Applies all entries up to {@code index}, which are now committed. */
@@ -156,11 +156,11 @@ final class SimulatedLog implements StateLog {
             if (proposal.term == entry.term()) proposal.result.complete(applied);
             else fail(proposal.result);
         }
-        if (appliedIndex - disk.snapshotIndex >= ENTRIES_BETWEEN_SNAPSHOTS) {
+        if (appliedIndex - disk.snapshotIndex >= SNAPSHOT_INTERVAL_ENTRIES) {
             disk.snapshot = state.snapshot();
             disk.snapshotIndex = appliedIndex;
         }
-        standingMayHaveChanged();
+        checkLeadership();
     }
 
     private ApplyResult apply(MasterCommand command) {
@@ -172,22 +172,22 @@ final class SimulatedLog implements StateLog {
     }
 
     /** Reports any leadership change after a delay. */
-    void standingMayHaveChanged() {
-        if (noticing || current().equals(leadership)) return;
-        noticing = true;
-        life.after(Duration.ofNanos(random.nextInt(NOTICED_NANOS)), () -> {
-            noticing = false;
+    void checkLeadership() {
+        if (notificationPending || current().equals(leadership)) return;
+        notificationPending = true;
+        process.after(Duration.ofNanos(random.nextInt(MAX_NOTIFY_DELAY_NANOS)), () -> {
+            notificationPending = false;
             Leadership now = current();
             if (now.equals(leadership)) return;
             leadership = now;
-            history.stands(life.machine, now);
+            history.leadershipChanged(process.machine, now);
             List.copyOf(listeners).forEach(listener -> listener.accept(now));
         });
     }
 
     private Leadership current() {
         long term = node().term();
-        if (node().leads()) {
+        if (node().isLeader()) {
             return node().isReady() ? new Leadership.Leading(term) : new Leadership.Following(term, Optional.empty());
         }
         return new Leadership.Following(term, Optional.ofNullable(node().leader()).map(addresses));

@@ -89,7 +89,7 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
         if (!dead) time.ready(this, continuation);
     }
 
-    void goOn(Runnable continuation) {
+    void runStep(Runnable continuation) {
         if (stepsUntilPause >= 0 && stepsUntilPause-- == 0) paused = true;
         if (dead) return;
         if (paused) held.add(continuation);

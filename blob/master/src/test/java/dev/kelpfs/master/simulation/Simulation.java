@@ -12,14 +12,14 @@ import java.util.SplittableRandom;
  * fault. The same seed produces the same run.
  */
 final class Simulation {
-    private static final Duration CALM = Duration.ofSeconds(3);
-    private static final int TROUBLE_MILLIS = 15_000;
-    private static final int MORE_TROUBLE_MILLIS = 10_000;
-    private static final int MAX_DISTURBED = 5;
+    private static final Duration WARM_UP = Duration.ofSeconds(3);
+    private static final int FAULT_PHASE_MILLIS = 15_000;
+    private static final int FAULT_PHASE_JITTER_MILLIS = 10_000;
+    private static final int MAX_ATTEMPTS = 5;
     private static final double DRIFT = 0.01;
     /** Volume id offset for a foreign server; larger than the number of volumes being created. */
-    private static final int AHEAD = 100;
-    private static final long BROUGHT_KEYS_STEP = 100_000_000L;
+    private static final int FOREIGN_VOLUME_OFFSET = 100;
+    private static final long FOREIGN_KEY_STEP = 100_000_000L;
 
     /** State shared by all parts of a simulation. */
     record World(VirtualTime time, Network network, InvariantChecker history, Cluster cluster, StoredFiles files) {}
@@ -30,7 +30,7 @@ final class Simulation {
      * @param fingerprint hash of all events
      * @param schedule hash of the order in which threads ran
      */
-    record Outcome(long fingerprint, long schedule, long steps, int files, int placesGiven) {}
+    record Outcome(long fingerprint, long schedule, long steps, int files, int assignments) {}
 
     private final Seed seed;
     private final SplittableRandom random;
@@ -60,7 +60,7 @@ final class Simulation {
             cluster.servers.add(new VolumeMachine(machine("v" + i, 8080), rack, isKelp, addresses, world, seed.derive(300 + i)));
         }
         if (random.nextInt(3) == 0) {
-            time.after(CALM.toNanos() + random.nextInt(TROUBLE_MILLIS) * 1_000_000L, () -> joinWithVolumes(addresses));
+            time.after(WARM_UP.toNanos() + random.nextInt(FAULT_PHASE_MILLIS) * 1_000_000L, () -> joinWithVolumes(addresses));
         }
         for (int i = 1; i <= 3; i++) clients.add(new ClientMachine(machine("c" + i, 1000), i == 3, world, seed.derive(200 + i)));
     }
@@ -77,12 +77,12 @@ final class Simulation {
     private void joinWithVolumes(List<Machine> masters) {
         VolumeMachine server = new VolumeMachine(machine("v9", 8080), "r1", true, masters, world, seed.derive(309));
         long highest = world.cluster().masters.stream().mapToLong(MasterMachine::highestVolumeId).max().orElse(0);
-        int first = (int) highest + AHEAD;
+        int first = (int) highest + FOREIGN_VOLUME_OFFSET;
         for (int volume = first; volume < first + 3; volume++) {
-            server.store.make(VolumeInformationMessage.newBuilder().setId(volume).setVersion(3).build());
-            for (int i = 1; i <= 20; i++) server.store.write(volume, i * BROUGHT_KEYS_STEP, 1 << 20);
+            server.store.create(VolumeInformationMessage.newBuilder().setId(volume).setVersion(3).build());
+            for (int i = 1; i <= 20; i++) server.store.write(volume, i * FOREIGN_KEY_STEP, 1 << 20);
         }
-        world.files().brought(server, first, first + 2);
+        world.files().imported(server, first, first + 2);
         world.cluster().servers.add(server);
         server.start();
     }
@@ -93,13 +93,13 @@ final class Simulation {
      * @throws InvariantViolationException if an invariant is violated
      */
     static Outcome run(Seed seed) {
-        for (int tries = 1; ; tries++) {
+        for (int attempt = 1; ; attempt++) {
             Simulation simulation = new Simulation(seed);
-            boolean last = tries == MAX_DISTURBED;
+            boolean last = attempt == MAX_ATTEMPTS;
             try {
                 Outcome outcome = simulation.run();
                 if (last || !simulation.time.wasDisturbed()) return outcome;
-            } catch (BrokenInvariantException broken) {
+            } catch (InvariantViolationException broken) {
                 if (last || !simulation.time.wasDisturbed()) throw broken;
             }
         }
@@ -110,16 +110,16 @@ final class Simulation {
         masters.forEach(master -> time.after(random.nextInt(1_000_000_000), () -> master.start(masters)));
         world.cluster().servers.forEach(server -> time.after(random.nextInt(1_000_000_000), server::start));
         clients.forEach(ClientMachine::start);
-        FaultInjector trouble = new FaultInjector(world, clients.stream().map(client -> client.machine).toList(), seed.derive(2));
-        time.after(CALM.toNanos(), trouble::begin);
-        long troubled = CALM.toNanos() + (TROUBLE_MILLIS + random.nextInt(MORE_TROUBLE_MILLIS)) * 1_000_000L;
-        time.runUntil(troubled, history::isIntact);
+        FaultInjector faults = new FaultInjector(world, clients.stream().map(client -> client.machine).toList(), seed.derive(2));
+        time.after(WARM_UP.toNanos(), faults::begin);
+        long faultsEndNanos = WARM_UP.toNanos() + (FAULT_PHASE_MILLIS + random.nextInt(FAULT_PHASE_JITTER_MILLIS)) * 1_000_000L;
+        time.runUntil(faultsEndNanos, history::isIntact);
         history.check();
-        trouble.end();
+        faults.end();
         Recovery recovery = new Recovery(world, clients.getFirst());
         recovery.begin();
-        time.runUntil(troubled + Recovery.LONGEST.toNanos(), () -> history.isIntact() && !recovery.isOver());
-        if (!recovery.isOver()) history.isBroken("the cluster recovers soon after the last fault", recovery.missing());
+        time.runUntil(faultsEndNanos + Recovery.TIMEOUT.toNanos(), () -> history.isIntact() && !recovery.isDone());
+        if (!recovery.isDone()) history.reportViolation("the cluster recovers soon after the last fault", recovery.missing());
         history.check();
         return new Outcome(history.fingerprint(), time.schedule(), time.steps(), world.files().count(), history.issued());
     }

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** A volume server's disk: its volumes and their keys. Survives crashes. */
 final class Store {
-    private static final long HIGHEST_SIZE = 60L << 20;
+    private static final long MAX_SIZE = 60L << 20;
 
     private static final class Volume {
         VolumeInformationMessage info;
@@ -36,7 +36,7 @@ final class Store {
         return known == null || known.keys.isEmpty();
     }
 
-    void make(VolumeInformationMessage info) {
+    void create(VolumeInformationMessage info) {
         volumes.put(info.getId(), new Volume(info));
     }
 
@@ -59,7 +59,7 @@ final class Store {
         Volume known = volumes.get(volume);
         if (known == null || !known.keys.add(key)) return false;
         largestKey = Math.max(largestKey, key);
-        known.info = known.info.toBuilder().setSize(Math.min(known.info.getSize() + bytes, 2 * HIGHEST_SIZE))
+        known.info = known.info.toBuilder().setSize(Math.min(known.info.getSize() + bytes, 2 * MAX_SIZE))
                 .setFileCount(known.keys.size()).build();
         return true;
     }

@@ -32,18 +32,18 @@ final class StoredFiles {
     record File(int volume, long key, List<VolumeMachine> servers) {}
 
     /** Volumes imported from another cluster, and the largest key in them. */
-    private record Brought(VolumeMachine server, int firstVolume, int lastVolume, long largestKey) {}
+    private record Imported(VolumeMachine server, int firstVolume, int lastVolume, long largestKey) {}
 
-    private record Made(AllocateVolumeRequest request, Set<VolumeMachine> servers) {}
+    private record Created(AllocateVolumeRequest request, Set<VolumeMachine> servers) {}
 
     private final VirtualTime time;
     private final InvariantChecker history;
     private final Cluster cluster;
     private final List<File> acknowledged = new ArrayList<>();
-    private final Map<Integer, Made> made = new HashMap<>();
-    private @Nullable Brought brought;
+    private final Map<Integer, Created> created = new HashMap<>();
+    private @Nullable Imported imported;
     /** Time at which a leader first knew about the imported volumes; 0 if none has yet. */
-    private long broughtSinceNanos;
+    private long importedSinceNanos;
     private long highestReserved;
     /** Maps each volume with acknowledged files to the time of its first one. */
     private final Map<Integer, Long> written = new HashMap<>();
@@ -58,17 +58,17 @@ final class StoredFiles {
     void allocated(VolumeMachine server, AllocateVolumeRequest request) {
         int volume = request.getVolumeId();
         history.note(server + " creates volume " + volume + " " + request.getReplication() + " " + request.getCollection());
-        Made known = made.computeIfAbsent(volume, id -> new Made(request, new HashSet<>()));
-        Brought foreign = brought;
+        Created known = created.computeIfAbsent(volume, id -> new Created(request, new HashSet<>()));
+        Imported foreign = imported;
         if (foreign != null) {
-            boolean late = broughtSinceNanos > 0 && time.nanos() - broughtSinceNanos > GROWTH_NANOS;
+            boolean late = importedSinceNanos > 0 && time.nanos() - importedSinceNanos > GROWTH_NANOS;
             boolean clashes = late ? volume <= foreign.lastVolume : volume >= foreign.firstVolume && volume <= foreign.lastVolume;
-            if (clashes) history.isBroken("new volume ids are above imported ones", server + " was told to create " + volume);
+            if (clashes) history.reportViolation("new volume ids are above imported ones", server + " was told to create " + volume);
         }
-        int copies = ReplicaPlacement.parse(request.getReplication()).copies();
+        int copies = ReplicaPlacement.parse(request.getReplication()).replicaCount();
         boolean same = known.request.equals(request) && known.servers.add(server) && known.servers.size() <= copies;
         if (!same || server.store.has(volume)) {
-            history.isBroken("volume ids are unique", server + " was told to create volume " + volume + ", which exists on " + known.servers);
+            history.reportViolation("volume ids are unique", server + " was told to create volume " + volume + ", which exists on " + known.servers);
         }
     }
 
@@ -79,35 +79,35 @@ final class StoredFiles {
 
     /** Called for each registry change. */
     void registered(ChangeRegistry change) {
-        Brought foreign = brought;
+        Imported foreign = imported;
         boolean isNew = foreign != null
                 && change.getReplicasList().stream().anyMatch(replica -> replica.getNodeId().equals(foreign.server.machine.name));
         if (isNew && highestReserved < foreign.largestKey) {
-            history.isBroken("imported volumes are registered only after keys above theirs are reserved",
+            history.reportViolation("imported volumes are registered only after keys above theirs are reserved",
                     "keys are reserved up to " + highestReserved + ", but " + foreign.server + " imported " + foreign.largestKey);
         }
         for (ReplicaName replica : change.getRemovedReplicasList()) {
             VolumeMachine server = cluster.serverNamed(replica.getNodeId());
             if (server.store.has(replica.getVolumeId())) {
-                history.isBroken("a volume is unregistered only after its server has dropped it",
+                history.reportViolation("a volume is unregistered only after its server has dropped it",
                         "volume " + replica.getVolumeId() + " on " + server);
             }
         }
     }
 
     /** Called when a server with existing volumes joins. */
-    void brought(VolumeMachine server, int firstVolume, int lastVolume) {
+    void imported(VolumeMachine server, int firstVolume, int lastVolume) {
         history.note(server + " imports volumes " + firstVolume + " to " + lastVolume + " with keys up to " + server.store.largestKey());
-        brought = new Brought(server, firstVolume, lastVolume, server.store.largestKey());
+        imported = new Imported(server, firstVolume, lastVolume, server.store.largestKey());
     }
 
     /** Called when a leader assigns keys. */
     void issued(Machine leader, int volume, long firstKey) {
-        Brought known = brought;
+        Imported known = imported;
         if (known == null || !cluster.isRegistered(leader, known.server, known.lastVolume)) return;
-        if (broughtSinceNanos == 0) broughtSinceNanos = time.nanos();
+        if (importedSinceNanos == 0) importedSinceNanos = time.nanos();
         if (volume < known.firstVolume || volume > known.lastVolume || firstKey > known.largestKey) return;
-        history.isBroken("new keys are above imported ones", leader + " allocates " + firstKey + " in volume " + volume + ", but " + known.server + " imported " + known.largestKey);
+        history.reportViolation("new keys are above imported ones", leader + " allocates " + firstKey + " in volume " + volume + ", but " + known.server + " imported " + known.largestKey);
     }
 
     /** Called when all replicas have acknowledged a file. */
@@ -130,9 +130,9 @@ final class StoredFiles {
 
     /** Returns all volumes that have ever existed. */
     Set<Integer> volumes() {
-        Set<Integer> volumes = new TreeSet<>(made.keySet());
+        Set<Integer> volumes = new TreeSet<>(created.keySet());
         volumes.addAll(written.keySet());
-        if (brought != null) volumes.add(brought.lastVolume);
+        if (imported != null) volumes.add(imported.lastVolume);
         return volumes;
     }
 
@@ -141,16 +141,16 @@ final class StoredFiles {
      * provided that neither they nor the master had a recent fault. The registry itself is checked at the end of the
      * run.
      */
-    Set<VolumeMachine> certain(Machine master, int volume) {
-        Set<VolumeMachine> certain = new HashSet<>();
+    Set<VolumeMachine> required(Machine master, int volume) {
+        Set<VolumeMachine> required = new HashSet<>();
         Long since = written.get(volume);
         boolean isNew = since == null || time.nanos() - since < NEW_NANOS;
         // A follower may learn about one replica of a new volume a few milliseconds before the other.
-        if (isNew || !cluster.isUndisturbed(master)) return certain;
+        if (isNew || !cluster.isUndisturbed(master)) return required;
         // SeaweedFS servers take longer to reconnect to a new leader.
         cluster.holdersOf(volume).stream().filter(server -> server.isKelp && cluster.isUndisturbed(server.machine))
-                .filter(server -> cluster.isRegistered(master, server, volume)).forEach(certain::add);
-        return certain;
+                .filter(server -> cluster.isRegistered(master, server, volume)).forEach(required::add);
+        return required;
     }
 
     /**
@@ -158,26 +158,26 @@ final class StoredFiles {
      *
      * @param required the servers that the master must have returned
      */
-    void lookedUp(Machine master, int volume, VolumeIdLocation entry, Set<VolumeMachine> certain) {
+    void lookedUp(Machine master, int volume, VolumeIdLocation entry, Set<VolumeMachine> required) {
         // This holds even while its servers are down: the registry must retain their volumes.
         if (written.containsKey(volume) && entry.getError().contains("not found")) {
-            history.isBroken("a non-empty volume is never \"not found\"", master + " returned \"" + entry.getError() + "\"");
+            history.reportViolation("a non-empty volume is never \"not found\"", master + " returned \"" + entry.getError() + "\"");
         }
         List<String> urls = entry.getLocationsList().stream().map(Location::getUrl).toList();
-        Set<VolumeMachine> stillCertain = certain(master, volume);
-        certain.stream().filter(stillCertain::contains).filter(server -> !urls.contains(server.machine.address.http())).findAny()
-                .ifPresent(server -> history.isBroken("lookups never omit a healthy server",
+        Set<VolumeMachine> stillRequired = required(master, volume);
+        required.stream().filter(stillRequired::contains).filter(server -> !urls.contains(server.machine.address.http())).findAny()
+                .ifPresent(server -> history.reportViolation("lookups never omit a healthy server",
                         master + " returned " + urls + " for " + volume + ", without " + server + "; " + entry.getError()));
         for (Location location : entry.getLocationsList()) {
             VolumeMachine server = cluster.server(location.getUrl());
             if (written.containsKey(volume) && !server.store.has(volume)) {
-                history.isBroken("lookups return only servers that have the volume", master + " returned " + server + " for " + volume);
+                history.reportViolation("lookups return only servers that have the volume", master + " returned " + server + " for " + volume);
             }
         }
     }
 
     /** Checks the result of a read. */
     void read(File file, VolumeMachine server, boolean found) {
-        if (!found) history.isBroken("acknowledged files can be read back", server + " does not have " + file);
+        if (!found) history.reportViolation("acknowledged files can be read back", server + " does not have " + file);
     }
 }

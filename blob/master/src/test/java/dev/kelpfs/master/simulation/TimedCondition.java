@@ -9,12 +9,12 @@ import java.util.concurrent.locks.Lock;
 /** A condition whose timed waits use the clock of a simulated process. Spurious wakeups are possible. */
 final class TimedCondition implements Condition {
     private final Lock lock;
-    private final SimulatedProcess life;
+    private final SimulatedProcess process;
     private final Condition condition;
 
-    TimedCondition(Lock lock, SimulatedProcess life) {
+    TimedCondition(Lock lock, SimulatedProcess process) {
         this.lock = lock;
-        this.life = life;
+        this.process = process;
         this.condition = lock.newCondition();
     }
 
@@ -30,16 +30,16 @@ final class TimedCondition implements Condition {
 
     @Override
     public long awaitNanos(long nanos) throws InterruptedException {
-        long end = life.nanos() + nanos;
+        long end = process.nanos() + nanos;
         if (nanos > 0) {
-            VirtualTime.Timer timer = life.after(Duration.ofNanos(nanos + 1), this::wakeAll);
+            VirtualTime.Timer timer = process.after(Duration.ofNanos(nanos + 1), this::wakeAll);
             try {
                 condition.await();
             } finally {
                 timer.cancel();
             }
         }
-        return end - life.nanos();
+        return end - process.nanos();
     }
 
     private void wakeAll() {
@@ -58,7 +58,7 @@ final class TimedCondition implements Condition {
 
     @Override
     public boolean awaitUntil(Date deadline) throws InterruptedException {
-        return await(deadline.toInstant().toEpochMilli() - life.instant().toEpochMilli(), TimeUnit.MILLISECONDS);
+        return await(deadline.toInstant().toEpochMilli() - process.instant().toEpochMilli(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Confined to the thread that created it.
  */
 final class VirtualTime {
-    private record Ready(SimulatedProcess life, Runnable continuation) {}
+    private record Ready(SimulatedProcess process, Runnable continuation) {}
 
     /** A task that runs at a given time, unless it is cancelled. */
     static final class Timer implements Comparable<Timer> {
@@ -48,7 +48,7 @@ final class VirtualTime {
     private final Map<Runnable, Integer> threadNumbers = new IdentityHashMap<>();
     private final SplittableRandom order;
     private long nanos;
-    private long timersMade;
+    private long timersCreated;
     private long steps;
     private long schedule;
     private final Thread driver = Thread.currentThread();
@@ -77,16 +77,16 @@ final class VirtualTime {
     }
 
     Timer after(long delayNanos, Runnable action) {
-        Timer timer = new Timer(nanos + Math.max(0, delayNanos), timersMade++, action);
+        Timer timer = new Timer(nanos + Math.max(0, delayNanos), timersCreated++, action);
         timers.add(timer);
         return timer;
     }
 
     /** Schedules a runnable thread of {@code process}. */
-    void ready(SimulatedProcess life, Runnable continuation) {
+    void ready(SimulatedProcess process, Runnable continuation) {
         Thread waker = Thread.currentThread();
         if (!waker.isVirtual() && waker != driver) disturbed = true;
-        ready.add(new Ready(life, continuation));
+        ready.add(new Ready(process, continuation));
     }
 
     /**
@@ -125,7 +125,7 @@ final class VirtualTime {
             schedule = schedule * 31 + threadNumbers.computeIfAbsent(next.continuation, unused -> threadNumbers.size());
             // Ready threads run in random order, as they would in reality.
             if (!ready.isEmpty() && order.nextInt(4) == 0) ready.add(next);
-            else next.life.goOn(next.continuation);
+            else next.process.runStep(next.continuation);
             next = ready.poll();
         }
     }

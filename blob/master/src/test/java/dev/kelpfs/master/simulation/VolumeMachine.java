@@ -41,25 +41,25 @@ final class VolumeMachine {
 
     void start() {
         world.history().note(machine + " starts with " + store.list().size() + " volumes");
-        SimulatedProcess life = new SimulatedProcess(machine, world.time(), world.history());
-        machine.revive(life);
-        machine.troubled(world.time().nanos());
-        life.start(() -> {
-            life.serve(new Service().bindService());
-            SimulatedHeartbeat begun = new SimulatedHeartbeat(this, life, masters, world, random.split());
-            heartbeat = begun;
-            begun.start();
+        SimulatedProcess process = new SimulatedProcess(machine, world.time(), world.history());
+        machine.boot(process);
+        machine.recordFault(world.time().nanos());
+        process.start(() -> {
+            process.serve(new Service().bindService());
+            SimulatedHeartbeat started = new SimulatedHeartbeat(this, process, masters, world, random.split());
+            heartbeat = started;
+            started.start();
         });
     }
 
     /** Deregisters from the master; the process exits shortly afterwards. */
     void stop() {
-        SimulatedProcess life = machine.life;
+        SimulatedProcess process = machine.process;
         SimulatedHeartbeat known = heartbeat;
-        if (life == null || known == null) return;
+        if (process == null || known == null) return;
         world.history().note(machine + " deregisters");
-        machine.troubled(world.time().nanos());
-        life.start(known::farewell);
+        machine.recordFault(world.time().nanos());
+        process.start(known::deregister);
     }
 
     /** Removes an empty volume while the server is down. */
@@ -73,11 +73,11 @@ final class VolumeMachine {
 
     /** Breaks all of the server's connections, including the heartbeat stream. */
     void cutConnections() {
-        SimulatedProcess life = machine.life;
-        if (life == null) return;
+        SimulatedProcess process = machine.process;
+        if (process == null) return;
         world.history().note(machine + " loses its connections");
-        machine.troubled(world.time().nanos());
-        life.openCalls().forEach(SimulatedCall::cut);
+        machine.recordFault(world.time().nanos());
+        process.openCalls().forEach(SimulatedCall::cut);
     }
 
     private static VolumeShortInformationMessage brief(VolumeInformationMessage info) {
@@ -88,34 +88,34 @@ final class VolumeMachine {
 
     private final class Service extends VolumeServerImplBase {
         @Override
-        public void ping(PingRequest request, StreamObserver<PingResponse> answer) {
-            answer.onNext(PingResponse.getDefaultInstance());
-            answer.onCompleted();
+        public void ping(PingRequest request, StreamObserver<PingResponse> response) {
+            response.onNext(PingResponse.getDefaultInstance());
+            response.onCompleted();
         }
 
         @Override
-        public void allocateVolume(AllocateVolumeRequest request, StreamObserver<AllocateVolumeResponse> answer) {
+        public void allocateVolume(AllocateVolumeRequest request, StreamObserver<AllocateVolumeResponse> response) {
             world.files().allocated(VolumeMachine.this, request);
             if (random.nextInt(50) == 0) {
                 world.history().note(machine + " has no space for volume " + request.getVolumeId());
-                answer.onError(Status.UNKNOWN.withDescription("no space left on device").asRuntimeException());
+                response.onError(Status.UNKNOWN.withDescription("no space left on device").asRuntimeException());
                 return;
             }
             VolumeInformationMessage info = VolumeInformationMessage.newBuilder().setId(request.getVolumeId())
                     .setCollection(request.getCollection()).setVersion(request.getVersion())
                     .setReplicaPlacement(ReplicaPlacement.parse(request.getReplication()).toByte())
                     .setDiskType(request.getDiskType()).build();
-            store.make(info);
+            store.create(info);
             SimulatedHeartbeat known = heartbeat;
-            if (known != null) known.tell(beat -> beat.addNewVolumes(brief(info)));
-            answer.onNext(AllocateVolumeResponse.getDefaultInstance());
-            answer.onCompleted();
+            if (known != null) known.report(beat -> beat.addNewVolumes(brief(info)));
+            response.onNext(AllocateVolumeResponse.getDefaultInstance());
+            response.onCompleted();
         }
 
         @Override
-        public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> answer) {
+        public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> response) {
             if (!store.isEmpty(request.getVolumeId())) {
-                answer.onError(Status.FAILED_PRECONDITION.withDescription("volume not empty").asRuntimeException());
+                response.onError(Status.FAILED_PRECONDITION.withDescription("volume not empty").asRuntimeException());
                 return;
             }
             if (store.has(request.getVolumeId())) {
@@ -123,10 +123,10 @@ final class VolumeMachine {
                 VolumeInformationMessage info = store.info(request.getVolumeId());
                 store.remove(request.getVolumeId());
                 SimulatedHeartbeat known = heartbeat;
-                if (known != null) known.tell(beat -> beat.addDeletedVolumes(brief(info)));
+                if (known != null) known.report(beat -> beat.addDeletedVolumes(brief(info)));
             }
-            answer.onNext(VolumeDeleteResponse.getDefaultInstance());
-            answer.onCompleted();
+            response.onNext(VolumeDeleteResponse.getDefaultInstance());
+            response.onCompleted();
         }
     }
 

@@ -35,7 +35,7 @@ final class Cluster implements LiveTopology.Listener {
         return new HeartbeatSession(reason -> closed.add(name + ": " + reason));
     }
 
-    void pass(Duration time) {
+    void advanceClock(Duration time) {
         nanos += time.toNanos();
         epochSeconds += time.toSeconds();
     }

@@ -30,23 +30,23 @@ class EcShardsTest {
     }
 
     @Test
-    void theRegistryCombinesTheShardsOfAllDisks() {
+    void registryMergesShardsAcrossDisks() {
         HeartbeatSession stream = connected("a", shards(7, 0, 0b0011), shards(7, 1, 0b1000));
         assertThat(cluster.registeredShards("a", 7)).isEqualTo(0b1011);
         send(stream, Heartbeat.newBuilder().setHasNoEcShards(true));
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(stream, REGULAR_HEARTBEAT);
         assertThat(cluster.registeredShards("a", 7)).isZero();
     }
 
     @Test
-    void missingShardsAreRemovedOnlyByAFullListOnAnEstablishedStream() {
+    void removesMissingShardsOnlyOnFullListFromEstablishedStream() {
         send(connected("a"), Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b0111)).addEcShards(shards(8, 0, 0b1)));
         cluster.topology.streamEnded(connected("cut"));
         cluster.register();
 
         HeartbeatSession newer = connected("newer");
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(newer, REGULAR_HEARTBEAT);
         assertThat(cluster.topology.hasCompleteShards("a")).isFalse();
         assertThat(cluster.registeredShards("a", 8)).as("the server has not reported shards yet").isEqualTo(0b1);
@@ -55,7 +55,7 @@ class EcShardsTest {
         send(newest, Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b1010)));
         assertThat(cluster.registeredShards("a", 7)).as("the stream may be stale").isEqualTo(0b1111);
         assertThat(cluster.registeredShards("a", 8)).isEqualTo(0b1);
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(newest, REGULAR_HEARTBEAT);
         assertThat(cluster.topology.hasCompleteShards("a")).isTrue();
         assertThat(cluster.registeredShards("a", 7)).isEqualTo(0b1010);
@@ -63,7 +63,7 @@ class EcShardsTest {
     }
 
     @Test
-    void anUnchangedListCausesNoComparison() {
+    void unchangedListSkipsComparison() {
         HeartbeatSession stream = connected("a");
         Heartbeat.Builder list = Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b0111));
         send(stream, list);
@@ -73,7 +73,7 @@ class EcShardsTest {
 
     /** An invalid collection name must not block the heartbeats for other volumes. */
     @Test
-    void shardsWithAnInvalidCollectionNameAreIgnored() {
+    void ignoresShardsWithInvalidCollectionName() {
         HeartbeatSession stream = connected("a");
         send(stream, Heartbeat.newBuilder()
                 .addEcShards(shards(7, 0, 1).toBuilder().setCollection("a/b")).addEcShards(shards(8, 0, 1)).addEcShards(shards(9, 0, 0)));

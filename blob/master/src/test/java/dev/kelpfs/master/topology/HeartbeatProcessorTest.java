@@ -28,7 +28,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void theFirstHeartbeatAddsTheServerAndItsVolumes() {
+    void firstHeartbeatAddsServerAndVolumes() {
         assertThat(send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)))).isEqualTo(FIRST);
         NodeLocation location = new NodeLocation("a", "10.0.0.1:8080", "10.0.0.1:8080", 18080, "dc", "r");
         assertThat(cluster.changes).containsExactly(new LocationChange(location, List.of(1, 2), List.of(), List.of(), List.of()));
@@ -36,7 +36,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aServerWithoutIdIsIdentifiedByItsAddressAndInTheDefaultRack() {
+    void defaultsToAddressAsIdAndDefaultRack() {
         send(stream, heartbeat("", 8080).setDataCenter("").setRack(""));
         NodeLocation location = cluster.topology.location("10.0.0.1:8080").orElseThrow();
         assertThat(location.dataCenter()).isEqualTo("DefaultDataCenter");
@@ -46,15 +46,15 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void theFirstHeartbeatMustListAllVolumes() {
-        assertThat(send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080))).isInstanceOf(HeartbeatOutcome.Refused.class);
+    void firstHeartbeatMustListAllVolumes() {
+        assertThat(send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080))).isInstanceOf(HeartbeatOutcome.Rejected.class);
         assertThat(send(cluster.stream("b"), Heartbeat.newBuilder().setHasNoVolumes(true).addLocationUuids("u")))
                 .isEqualTo(new HeartbeatOutcome.Ignored());
     }
 
     /** The topology stores reports in a more compact form. */
     @Test
-    void everyFieldOfAReportIsKept() {
+    void preservesEveryReportField() {
         send(stream, heartbeat("a", 80, volume(1, "000", 5)));
         VolumeInformationMessage.Builder reported = volume(1, "000", 5).toBuilder();
         for (FieldDescriptor field : VolumeInformationMessage.getDescriptor().getFields()) {
@@ -74,10 +74,10 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aFullListRemovesMissingVolumes() {
+    void fullListRemovesMissingVolumes() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.changes.clear();
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(stream, heartbeat("a", 8080, volume(2, "000", 10), volume(3, "000", 10)));
         assertThat(cluster.changes).hasSize(1);
         assertThat(cluster.changes.getFirst().newVolumes()).containsExactly(3);
@@ -86,19 +86,19 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aNewVolumeMayBeMissingFromFullListsForTenSeconds() {
+    void newVolumeHasTenSecondGracePeriod() {
         send(stream, heartbeat("a", 8080));
         cluster.topology.created(List.of("a"), volume(5, "000", 0));
-        cluster.pass(Duration.ofSeconds(9));
+        cluster.advanceClock(Duration.ofSeconds(9));
         send(stream, heartbeat("a", 8080));
         assertThat(cluster.topology.locate(new VolumeId(5))).isPresent();
-        cluster.pass(Duration.ofSeconds(2));
+        cluster.advanceClock(Duration.ofSeconds(2));
         send(stream, heartbeat("a", 8080));
         assertThat(cluster.topology.locate(new VolumeId(5))).isEmpty();
     }
 
     @Test
-    void deltasAddAndRemoveAndAVolumeInBothListsStays() {
+    void appliesDeltasAndKeepsVolumeInBothLists() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080)
                 .addNewVolumes(shortInfo(3)).addDeletedVolumes(shortInfo(1)));
@@ -111,7 +111,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aDifferentDigestRequestsTheFullListUnlessItWasJustSent() {
+    void digestMismatchRequestsFullListUnlessJustSent() {
         VolumeInformationMessage one = volume(1, "000", 10);
         VolumeInformationMessage two = volume(2, "000", 20);
         long both = ReportHash.of(one) ^ ReportHash.of(two);
@@ -129,7 +129,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aNewerStreamOfTheSameServerReplacesTheOlder() {
+    void newerStreamReplacesOlder() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10)));
         cluster.changes.clear();
         HeartbeatSession newer = cluster.stream("newer");
@@ -142,7 +142,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aNewAddressOfAServerIsAnnounced() {
+    void announcesAddressChange() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10)));
         cluster.changes.clear();
         send(cluster.stream("newer"), heartbeat("a", 8081, volume(1, "000", 10)));
@@ -151,7 +151,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aServerThatGetsAnIdIsTheSameServer() {
+    void recognizesServerAfterItGainsId() {
         send(stream, heartbeat("", 8080, volume(1, "000", 10)));
         send(cluster.stream("named"), heartbeat("n1", 8080, volume(1, "000", 10)));
         assertThat(cluster.topology.locations()).hasSize(1);
@@ -160,7 +160,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void directoriesOfAnotherConnectedServerAreRefused() {
+    void rejectsDirectoriesOfAnotherConnectedServer() {
         send(stream, heartbeat("a", 8080));
         HeartbeatOutcome outcome = send(cluster.stream("b"), heartbeat("b", 8081).clearLocationUuids().addLocationUuids("uuid of a"));
         assertThat(outcome).isEqualTo(new HeartbeatOutcome.DuplicateDirectories(List.of("uuid of a"), "a"));
@@ -169,7 +169,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aStoppingServerLeavesTheTopologyAndItsVolumesStayInTheRegistry() {
+    void stoppingServerLeavesTopologyButStaysRegistered() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10)));
         cluster.register();
         assertThat(send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setHasNoVolumes(true)))
@@ -181,10 +181,10 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aFullListRemovesMissingVolumesFromTheRegistry() {
+    void fullListRemovesMissingVolumesFromRegistry() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(stream, heartbeat("a", 8080, volume(2, "000", 10)));
         cluster.register();
         assertThat(cluster.registered("a")).containsExactly(2);
@@ -192,10 +192,10 @@ class HeartbeatProcessorTest {
 
     /** For example, after a restart with a disk missing. A volume that was never deleted may come back. */
     @Test
-    void volumesAreMissedUntilTheyAreDeletedOrBack() {
+    void volumeIsMissingUntilDeletedOrRestored() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10), volume(3, "000", 10)));
         cluster.register();
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(stream, heartbeat("a", 8080, volume(2, "000", 10)).addDeletedVolumes(shortInfo(3)));
         cluster.register();
         assertThat(cluster.registered("a")).containsExactly(2);
@@ -214,11 +214,11 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aVolumeWithAllCopiesElsewhereIsNotMissed() {
+    void fullyReplicatedVolumeIsNotMissing() {
         send(stream, heartbeat("a", 8080, volume(1, "001", 10)));
         send(cluster.stream("b"), heartbeat("b", 8081, volume(1, "001", 10)));
         cluster.register();
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(stream, heartbeat("a", 8080));
         cluster.register();
         assertThat(cluster.missing("a")).as("only one replica is left").containsExactly(1);
@@ -233,7 +233,7 @@ class HeartbeatProcessorTest {
      * justify deleting surplus replicas.
      */
     @Test
-    void aServerThatComesBackWithFewerCopiesIsDoubted() {
+    void flagsLoweredReplicationAfterReconnect() {
         send(stream, heartbeat("a", 8080, volume(1, "001", 10), volume(2, "001", 10)));
         cluster.register();
         cluster.topology.streamEnded(stream);
@@ -243,7 +243,7 @@ class HeartbeatProcessorTest {
         assertThat(cluster.topology.placementDoubt(new VolumeId(1))).contains("had replication 001 before a reconnected with 000");
         assertThat(cluster.topology.placementDoubt(new VolumeId(2))).isEmpty();
 
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(newer, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
         assertThat(cluster.topology.placementDoubt(new VolumeId(1))).isNotEmpty();
@@ -251,15 +251,15 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aMissingVolumeExpires() {
+    void missingVolumeExpires() {
         Heartbeat.Builder expiring = heartbeat("a", 8080, volume(1, "000", 10).toBuilder().setTtl(Ttl.parse("3m").toWire()).build());
         send(stream, expiring);
         cluster.register();
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(stream, heartbeat("a", 8080));
         cluster.register();
         assertThat(cluster.missing("a")).containsExactly(1);
-        cluster.pass(Duration.ofMinutes(4));
+        cluster.advanceClock(Duration.ofMinutes(4));
         cluster.registryDiffers("a");
         cluster.register();
         assertThat(cluster.missing("a")).isEmpty();
@@ -267,19 +267,19 @@ class HeartbeatProcessorTest {
 
     /** Kelp servers report volumes whose files are present but not served, for example after a manual unmount. */
     @Test
-    void anUnmountedVolumeIsNotDeleted() {
+    void unmountedVolumeIsNotDeleted() {
         HeartbeatSession kelp = new HeartbeatSession(reason -> { }, true);
         send(kelp, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(kelp, Heartbeat.newBuilder().addDeletedVolumes(shortInfo(1).toBuilder().clearVersion()).addDeletedVolumes(shortInfo(2)));
-        assertThat(cluster.topology.refusing(new VolumeId(1))).containsExactly("a");
-        assertThat(cluster.topology.refusing(new VolumeId(2))).isEmpty();
+        assertThat(cluster.topology.unservedBy(new VolumeId(1))).containsExactly("a");
+        assertThat(cluster.topology.unservedBy(new VolumeId(2))).isEmpty();
         assertThat(cluster.topology.hasDeleted("a", new VolumeId(2))).isTrue();
     }
 
     @Test
-    void missingVolumesAreRemovedOnlyAfterTheStreamIsOpenForASecond() {
+    void removesMissingVolumesOnlyAfterStreamIsOneSecondOld() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
         HeartbeatSession newer = cluster.stream("newer");
@@ -288,7 +288,7 @@ class HeartbeatProcessorTest {
         assertThat(cluster.registered("a")).containsExactly(1, 2);
         assertThat(cluster.topology.locate(new VolumeId(1))).isPresent();
         assertThat(cluster.writable("000")).containsExactly("2");
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advanceClock(Duration.ofSeconds(1));
         send(newer, Heartbeat.newBuilder().addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)));
         cluster.register();
         assertThat(cluster.registered("a")).containsExactly(2);
@@ -296,7 +296,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void lateMessagesOfALostConnectionRemoveNoVolumes() {
+    void lateMessagesFromLostConnectionRemoveNoVolumes() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
         HeartbeatSession leftover = cluster.stream("leftover");
@@ -312,7 +312,7 @@ class HeartbeatProcessorTest {
     }
 
     @Test
-    void aVolumeWithAnInvalidCollectionNameIsIgnored() {
+    void ignoresVolumeWithInvalidCollectionName() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10).toBuilder().setCollection("a/b").build(), volume(2, "000", 10)));
         assertThat(cluster.topology.locate(new VolumeId(1))).isEmpty();
         assertThat(cluster.topology.locate(new VolumeId(2))).isPresent();

@@ -25,7 +25,7 @@ class RepairableVolumesTest {
     private static final List<String> REPLICATIONS = List.of("000", "001", "010", "100", "011", "002");
 
     @Test
-    void thePlanIsThatOfAllVolumes() {
+    void subsetPlanMatchesFullPlan() {
         int[] planned = new int[1];
         SeededRounds.run("RepairableVolumesTest", ROUNDS, seed -> planned[0] += run(seed.random()));
         assertThat(planned[0]).as("repairs were exercised").isGreaterThan(ROUNDS);

@@ -17,22 +17,22 @@ class VolumeLocatorTest {
             new CollectionName("pictures"), List.of(new NodeLocation("a", "10.0.0.1:8080", "10.0.0.1:8080", 18080, "dc", "r")));
 
     @Test
-    void aServedVolumeIsFoundByAnyMaster() {
+    void anyMasterFindsServedVolume() {
         assertThat(find(Optional.of(LOCATIONS), List.of("a"), false, "")).isEqualTo(new Found.Available(LOCATIONS));
         assertThat(find(Optional.of(LOCATIONS), List.of("a"), false, "pictures")).isEqualTo(new Found.Available(LOCATIONS));
     }
 
     @Test
-    void aVolumeOnDisconnectedServersIsUnavailable() {
+    void volumeOnDisconnectedServersIsUnavailable() {
         Found found = find(Optional.empty(), List.of("a", "b"), true, "");
         assertThat(found).isInstanceOf(Found.Unavailable.class);
         assertThat(((Found.Unavailable) found).reason()).contains("7").contains("a, b").contains("start one");
     }
 
     @Test
-    void aVolumeThatItsServerDoesNotServeIsUnavailable() {
-        Holders refusing = new Holders(List.of(), List.of("a"), List.of());
-        Found found = new VolumeLocator(volume -> Optional.empty(), volume -> refusing, () -> true).find(VOLUME, "");
+    void unservedVolumeIsUnavailable() {
+        Holders notServing = new Holders(List.of(), List.of("a"), List.of());
+        Found found = new VolumeLocator(volume -> Optional.empty(), volume -> notServing, () -> true).find(VOLUME, "");
         assertThat(found).isInstanceOfSatisfying(Found.Unavailable.class, unavailable -> assertThat(unavailable.reason())
                 .contains("7 is stored on a", "log"));
     }
@@ -42,7 +42,7 @@ class VolumeLocatorTest {
      * volume.
      */
     @Test
-    void aVolumeThatAppearsDuringALookupIsFound() {
+    void findsVolumeThatAppearsDuringLookup() {
         for (Holders seen : List.of(Holders.NONE, new Holders(List.of(), List.of(), List.of("a")))) {
             Iterator<Optional<LocatedVolume>> locations = List.of(Optional.<LocatedVolume>empty(), Optional.of(LOCATIONS)).iterator();
             Found found = new VolumeLocator(volume -> locations.next(), volume -> seen, () -> true).find(VOLUME, "");
@@ -51,7 +51,7 @@ class VolumeLocatorTest {
     }
 
     @Test
-    void onlyAnAuthoritativeMasterAnswersNotFound() {
+    void onlyAuthoritativeMasterReturnsNotFound() {
         assertThat(find(Optional.empty(), List.of(), true, "")).isEqualTo(new Found.NotFound());
         assertThat(find(Optional.empty(), List.of(), false, "")).isInstanceOf(Found.Unknown.class);
     }
@@ -67,7 +67,7 @@ class VolumeLocatorTest {
     }
 
     @Test
-    void aVolumeOfAnotherCollectionIsNotFound() {
+    void volumeInOtherCollectionIsNotFound() {
         assertThat(find(Optional.of(LOCATIONS), List.of("a"), true, "music")).isEqualTo(new Found.NotFound());
     }
 

@@ -27,7 +27,7 @@ class WritabilityTest {
     }
 
     @Test
-    void aVolumeIsWritableOnlyAfterItsEntryIsCommitted() {
+    void volumeIsWritableOnlyOnceRegistered() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         assertThat(cluster.writable("000")).isEmpty();
         cluster.register();
@@ -35,7 +35,7 @@ class WritabilityTest {
     }
 
     @Test
-    void onlyVolumesWithTheExactNumberOfCopiesAreWritable() {
+    void writableOnlyWithExactReplicaCount() {
         send(a, heartbeat("a", 1, volume(1, "001", 10)));
         cluster.register();
         assertThat(cluster.writable("001")).isEmpty();
@@ -50,7 +50,7 @@ class WritabilityTest {
     }
 
     @Test
-    void oneReadOnlyCopyIsEnoughToStopWriting() {
+    void oneReadOnlyReplicaStopsWrites() {
         send(a, heartbeat("a", 1, volume(1, "001", 10)));
         send(b, heartbeat("b", 2, volume(1, "001", 10).toBuilder().setReadOnly(true).build()));
         cluster.register();
@@ -61,7 +61,7 @@ class WritabilityTest {
     }
 
     @Test
-    void conflictingCopiesAreReadableButNotWritable() {
+    void conflictingReplicasAreReadableButNotWritable() {
         send(a, heartbeat("a", 1, volume(1, "001", 10)));
         send(b, heartbeat("b", 2, volume(1, "001", 10).toBuilder().setCollection("other").build()));
         cluster.register();
@@ -72,32 +72,32 @@ class WritabilityTest {
     }
 
     @Test
-    void aFullVolumeIsWritableAgainHalfAMinuteAfterItShrank() {
+    void fullVolumeReopensThirtySecondsAfterShrinking() {
         send(a, heartbeat("a", 1, volume(1, "000", Cluster.LIMIT)));
         cluster.register();
         assertThat(cluster.writable("000")).isEmpty();
         VolumeInformationMessage vacuumed = volume(1, "000", 10).toBuilder().setCompactRevision(1).build();
-        cluster.pass(Duration.ofSeconds(10));
+        cluster.advanceClock(Duration.ofSeconds(10));
         send(a, heartbeat("a", 1, vacuumed));
         cluster.register();
         assertThat(cluster.writable("000")).isEmpty();
-        cluster.pass(Duration.ofSeconds(21));
+        cluster.advanceClock(Duration.ofSeconds(21));
         send(a, heartbeat("a", 1, vacuumed));
         assertThat(cluster.writable("000")).containsExactly("1");
     }
 
     @Test
-    void aVolumeThatWasFullOpensAgainWithoutANewReport() {
+    void fullVolumeReopensWithoutNewReport() {
         send(a, heartbeat("a", 1, volume(1, "000", Cluster.LIMIT)));
         cluster.register();
         send(a, heartbeat("a", 1, volume(1, "000", 10).toBuilder().setCompactRevision(1).build()));
-        cluster.pass(Duration.ofSeconds(12));
+        cluster.advanceClock(Duration.ofSeconds(12));
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
         send(a, withoutChanges());
-        cluster.pass(Duration.ofSeconds(12));
+        cluster.advanceClock(Duration.ofSeconds(12));
         send(a, withoutChanges());
-        cluster.pass(Duration.ofSeconds(12));
+        cluster.advanceClock(Duration.ofSeconds(12));
         cluster.topology.tick();
         assertThat(cluster.writable("000")).containsExactly("1");
     }
@@ -111,7 +111,7 @@ class WritabilityTest {
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
         for (int i = 0; i < 40; i++) {
-            cluster.pass(Duration.ofSeconds(5));
+            cluster.advanceClock(Duration.ofSeconds(5));
             send(a, withoutChanges());
             cluster.topology.tick();
         }
@@ -129,7 +129,7 @@ class WritabilityTest {
     }
 
     @Test
-    void pendingBytesFillAVolumeAndReportsReduceThem() {
+    void pendingBytesFillVolumeAndDecayWithReports() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         cluster.register();
         WritableVolume volume = cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
@@ -140,7 +140,7 @@ class WritabilityTest {
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
         for (int i = 0; i < 8; i++) {
-            cluster.pass(Duration.ofSeconds(5));
+            cluster.advanceClock(Duration.ofSeconds(5));
             send(a, heartbeat("a", 1, volume(1, "000", 10)));
             cluster.topology.tick();
         }
@@ -149,7 +149,7 @@ class WritabilityTest {
     }
 
     @Test
-    void unusedFileIdsNeverCloseAVolume() {
+    void unusedFileIdsNeverCloseVolume() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         cluster.register();
         WritableVolume volume = cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
@@ -158,23 +158,23 @@ class WritabilityTest {
     }
 
     @Test
-    void aSilentServerIsNotWritableAndRemovedAfterAMinute() {
+    void silentServerIsUnwritableAndRemovedAfterOneMinute() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         cluster.register();
-        cluster.pass(Duration.ofSeconds(16));
+        cluster.advanceClock(Duration.ofSeconds(16));
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
         assertThat(cluster.topology.locate(new VolumeId(1))).isPresent();
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         assertThat(cluster.writable("000")).containsExactly("1");
-        cluster.pass(Duration.ofSeconds(61));
+        cluster.advanceClock(Duration.ofSeconds(61));
         cluster.topology.tick();
         assertThat(cluster.topology.locate(new VolumeId(1))).isEmpty();
         assertThat(cluster.closed).singleElement().asString().contains("no heartbeat for 61 s");
     }
 
     @Test
-    void aServerWithAnImpossibleKeyGetsNoMoreFiles() {
+    void serverWithOutOfRangeKeyIsNotWritable() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)).setMaxFileKey(-1));
         cluster.register();
         assertThat(cluster.writable("000")).isEmpty();
@@ -185,7 +185,7 @@ class WritabilityTest {
     }
 
     @Test
-    void theUseOfALayoutCountsWritableNearlyFullAndUnderReplicatedVolumes() {
+    void layoutUsageCountsWritableCrowdedAndUnderReplicated() {
         send(a, heartbeat("a", 1, volume(1, "001", 10), volume(2, "001", Cluster.LIMIT * 95 / 100), volume(3, "001", 10)));
         send(b, heartbeat("b", 2, volume(1, "001", 10), volume(2, "001", Cluster.LIMIT * 95 / 100)));
         cluster.register();
@@ -197,7 +197,7 @@ class WritabilityTest {
     }
 
     @Test
-    void constraintsSelectVolumesWithAMatchingCopy() {
+    void constraintsSelectVolumesWithMatchingReplica() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         send(b, heartbeat("b", 2, volume(2, "000", 10)).setRack("r2"));
         cluster.register();

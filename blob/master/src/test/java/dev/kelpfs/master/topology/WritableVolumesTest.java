@@ -25,7 +25,7 @@ class WritableVolumesTest {
     }
 
     @Test
-    void exactlyTheVolumesThatAreThereArePicked() {
+    void picksOnlyCurrentVolumes() {
         SplittableRandom random = new SplittableRandom(7);
         List<WritableVolume> expected = new ArrayList<>();
         for (int id = 1; id <= 20_000; id++) {
@@ -46,7 +46,7 @@ class WritableVolumesTest {
     }
 
     @Test
-    void thoseThatAreMostCertainToBeUpArePickedFirst() {
+    void prefersVolumesWithBestLiveness() {
         SplittableRandom random = new SplittableRandom(7);
         WritableVolume confirmed = volume(1, NodeLiveness.CONFIRMED);
         WritableVolume reachable = volume(2, NodeLiveness.REACHABLE);
@@ -64,7 +64,7 @@ class WritableVolumesTest {
      * volume growth.
      */
     @Test
-    void whoPicksWhileAVolumeIsReplacedFindsOne() {
+    void pickSucceedsDuringReplacement() {
         WritableVolume first = volume(1, NodeLiveness.CONFIRMED);
         volumes.add(first);
         CompletableFuture<Void> replacing = CompletableFuture.runAsync(() -> {

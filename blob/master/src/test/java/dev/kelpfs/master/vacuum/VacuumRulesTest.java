@@ -24,23 +24,23 @@ class VacuumRulesTest {
 
     @Test
     void onlyCompleteWritableVolumesWithDeletedFilesAreChecked() {
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Ask.class);
-        assertThat(VacuumPolicy.evaluate(volume(0, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Ask.class);
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Check.class);
+        assertThat(VacuumPolicy.evaluate(volume(0, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Check.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 0, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Clean.class);
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, true, ""), ALL)).isEqualTo(new VacuumPolicy.Decision.NotNow("read-only"));
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, "1 of 2"), ALL)).isEqualTo(new VacuumPolicy.Decision.NotNow("1 of 2"));
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, true, ""), ALL)).isEqualTo(new VacuumPolicy.Decision.Skip("read-only"));
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, "1 of 2"), ALL)).isEqualTo(new VacuumPolicy.Decision.Skip("1 of 2"));
     }
 
     @Test
     void explicitRequestsAndAZeroThresholdAlwaysCheck() {
-        assertThat(VacuumPolicy.evaluate(volume(0, 0, true, ""), ONE)).isInstanceOf(VacuumPolicy.Decision.Ask.class);
-        assertThat(VacuumPolicy.evaluate(volume(0, 0, false, "1 of 2"), ONE)).isInstanceOf(VacuumPolicy.Decision.NotNow.class);
+        assertThat(VacuumPolicy.evaluate(volume(0, 0, true, ""), ONE)).isInstanceOf(VacuumPolicy.Decision.Check.class);
+        assertThat(VacuumPolicy.evaluate(volume(0, 0, false, "1 of 2"), ONE)).isInstanceOf(VacuumPolicy.Decision.Skip.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 0, false, ""), new VacuumRequest(0, 0, "")))
-                .isInstanceOf(VacuumPolicy.Decision.Ask.class);
+                .isInstanceOf(VacuumPolicy.Decision.Check.class);
     }
 
     @Test
-    void busyServersAreSkippedAndNoVolumeIsTakenTwice() throws Exception {
+    void skipsBusyServersAndNeverTakesVolumeTwice() throws Exception {
         VacuumConcurrency slots = new VacuumConcurrency(1);
         VolumeView onA = on(1, "a");
         VolumeView onAToo = on(2, "a");
@@ -65,7 +65,7 @@ class VacuumRulesTest {
     }
 
     @Test
-    void clearingTheListEndsTheWaitForASlot() throws Exception {
+    void clearingListUnblocksWaiters() throws Exception {
         VacuumConcurrency slots = new VacuumConcurrency(1);
         List<VolumeView> pending = new ArrayList<>(List.of(on(1, "a"), on(2, "a")));
         slots.take(pending);
@@ -81,15 +81,15 @@ class VacuumRulesTest {
     }
 
     @Test
-    void theSwitchOfTheAdminServerCountsOnlyWhileItRuns() {
-        AtomicBoolean lives = new AtomicBoolean(true);
-        VacuumSwitch vacuum = new VacuumSwitch(lives::get);
+    void adminServerOverrideAppliesOnlyWhileItRuns() {
+        AtomicBoolean adminServerAlive = new AtomicBoolean(true);
+        VacuumSwitch vacuum = new VacuumSwitch(adminServerAlive::get);
         assertThat(vacuum.isEnabled()).isTrue();
         vacuum.set(false, true);
         assertThat(vacuum.isEnabled()).isFalse();
-        lives.set(false);
+        adminServerAlive.set(false);
         assertThat(vacuum.isEnabled()).isTrue();
-        lives.set(true);
+        adminServerAlive.set(true);
         assertThat(vacuum.isEnabled()).as("the override was cleared permanently").isTrue();
         vacuum.set(false, false);
         vacuum.set(true, true);

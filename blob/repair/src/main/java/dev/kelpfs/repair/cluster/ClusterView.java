@@ -37,7 +37,7 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
      *     down during encoding is older than the shards and must not be copied
      * @throws IllegalArgumentException if a server address is invalid
      */
-    public static ClusterView of(TopologyInfo topology, Set<VolumeId> coded) {
+    public static ClusterView of(TopologyInfo topology, Set<VolumeId> erasureCoded) {
         List<StorageServer> servers = new ArrayList<>();
         Map<Long, List<Found>> volumes = new TreeMap<>();
         for (DataCenterInfo center : topology.getDataCenterInfosList()) {
@@ -51,7 +51,7 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
                 }
             }
         }
-        coded.forEach(volume -> volumes.remove(volume.value()));
+        erasureCoded.forEach(volume -> volumes.remove(volume.value()));
         return new ClusterView(servers, volumes.values().stream().map(ClusterView::volume).toList());
     }
 
@@ -80,23 +80,23 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
                 info.getCompactRevision(), info.getModifiedAtSecond(), !info.getRemoteStorageName().isEmpty());
     }
 
-    private static ReplicatedVolume volume(List<Found> copies) {
-        VolumeInformationMessage first = copies.getFirst().info;
+    private static ReplicatedVolume volume(List<Found> replicas) {
+        VolumeInformationMessage first = replicas.getFirst().info;
         return new ReplicatedVolume(
                 new VolumeId(first.getId()), new CollectionName(first.getCollection()),
                 ReplicaPlacement.fromByte((byte) first.getReplicaPlacement()), Ttl.fromWire(first.getTtl()),
-                copies.stream().map(Found::replica).toList(), contradiction(copies));
+                replicas.stream().map(Found::replica).toList(), conflict(replicas));
     }
 
-    private static String contradiction(List<Found> copies) {
-        List<String> kinds = copies.stream()
-                .map(copy -> "collection \"" + copy.info.getCollection() + "\", replication "
-                        + ReplicaPlacement.fromByte((byte) copy.info.getReplicaPlacement()) + ", ttl \""
-                        + Ttl.fromWire(copy.info.getTtl()) + "\"")
+    private static String conflict(List<Found> replicas) {
+        List<String> kinds = replicas.stream()
+                .map(found -> "collection \"" + found.info.getCollection() + "\", replication "
+                        + ReplicaPlacement.fromByte((byte) found.info.getReplicaPlacement()) + ", ttl \""
+                        + Ttl.fromWire(found.info.getTtl()) + "\"")
                 .toList();
         if (kinds.stream().distinct().count() == 1) return "";
-        Map<String, String> where = new TreeMap<>();
-        for (int i = 0; i < kinds.size(); i++) where.merge(kinds.get(i), copies.get(i).replica.server().id(), (a, b) -> a + ", " + b);
-        return where.entrySet().stream().map(kind -> kind.getKey() + " on " + kind.getValue()).collect(Collectors.joining("; "));
+        Map<String, String> serversByKind = new TreeMap<>();
+        for (int i = 0; i < kinds.size(); i++) serversByKind.merge(kinds.get(i), replicas.get(i).replica.server().id(), (a, b) -> a + ", " + b);
+        return serversByKind.entrySet().stream().map(kind -> kind.getKey() + " on " + kind.getValue()).collect(Collectors.joining("; "));
     }
 }

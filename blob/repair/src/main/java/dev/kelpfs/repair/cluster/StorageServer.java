@@ -18,11 +18,11 @@ public record StorageServer(String id, ServerAddress address, String dataCenter,
     }
 
     /** Maximum and current number of volumes. */
-    public record Slots(long most, long used) {
+    public record Slots(long max, long used) {
         static final Slots NONE = new Slots(0, 0);
 
         public long free() {
-            return Math.max(0, most - used);
+            return Math.max(0, max - used);
         }
     }
 

@@ -43,29 +43,29 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     }
 
     /** Runs a cancellable call that transfers or generates a lot of data. */
-    private <A> A askLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call) throws StepFailedException {
-        return context.cancellation().during(() -> servers().ask(what, server, VolumeServers.LONG, call));
+    private <A> A callLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call) throws StepFailedException {
+        return context.cancellation().during(() -> servers().invoke(what, server, VolumeServers.LONG_TIMEOUT, call));
     }
 
-    private static List<Integer> numbers(int bits) {
-        List<Integer> numbers = new ArrayList<>();
-        for (int left = bits; left != 0; left &= left - 1) numbers.add(Integer.numberOfTrailingZeros(left));
-        return numbers;
+    private static List<Integer> shardIds(int bits) {
+        List<Integer> shardIds = new ArrayList<>();
+        for (int remaining = bits; remaining != 0; remaining &= remaining - 1) shardIds.add(Integer.numberOfTrailingZeros(remaining));
+        return shardIds;
     }
 
     void markReadOnly(ServerAddress server) throws StepFailedException {
-        servers().ask("mark volume " + id + " read-only", server, VolumeServers.SHORT, stub -> stub.volumeMarkReadonly(
+        servers().invoke("mark volume " + id + " read-only", server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkReadonly(
                 VolumeMarkReadonlyRequest.newBuilder().setVolumeId(id.bits()).setPersist(true).build()));
     }
 
     /** Makes a volume read-only while still allowing deletions. */
     void markDeletable(ServerAddress server) throws StepFailedException {
-        servers().ask("mark volume " + id + " read-only", server, VolumeServers.SHORT, stub -> stub.volumeMarkReadonly(
+        servers().invoke("mark volume " + id + " read-only", server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkReadonly(
                 VolumeMarkReadonlyRequest.newBuilder().setVolumeId(id.bits()).setPersist(true).setCanDelete(true).build()));
     }
 
     void markWritable(ServerAddress server) throws StepFailedException {
-        servers().ask("mark volume " + id + " writable", server, VolumeServers.SHORT, stub -> stub.volumeMarkWritable(
+        servers().invoke("mark volume " + id + " writable", server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkWritable(
                 VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build()));
     }
 
@@ -78,33 +78,33 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
             });
             return;
         }
-        askLong("encode volume " + id, server, stub -> stub.volumeEcShardsGenerate(
+        callLong("encode volume " + id, server, stub -> stub.volumeEcShardsGenerate(
                 VolumeEcShardsGenerateRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build()));
     }
 
     /** Copies shards from one server to another, along with the index and the volume's other files. */
     void copy(ServerAddress from, ServerAddress to, int shards) throws StepFailedException {
-        askLong("copy shards " + numbers(shards) + " of volume " + id + " from " + from, to,
-                stub -> stub.volumeEcShardsCopy(copying(from).addAllShardIds(numbers(shards)).setCopyEcxFile(true).setCopyEcjFile(true)
+        callLong("copy shards " + shardIds(shards) + " of volume " + id + " from " + from, to,
+                stub -> stub.volumeEcShardsCopy(copyRequest(from).addAllShardIds(shardIds(shards)).setCopyEcxFile(true).setCopyEcjFile(true)
                         .setCopyVifFile(true).setCopyEcsumFile(true).build()));
     }
 
     /** Copies the deletion journal to another server, which merges it into its own. */
     void copyJournal(ServerAddress from, ServerAddress to) throws StepFailedException {
-        servers().ask("copy the deletion journal of volume " + id + " from " + from, to, VolumeServers.SHORT,
-                stub -> stub.volumeEcShardsCopy(copying(from).setCopyEcjFile(true).build()));
+        servers().invoke("copy the deletion journal of volume " + id + " from " + from, to, VolumeServers.SHORT_TIMEOUT,
+                stub -> stub.volumeEcShardsCopy(copyRequest(from).setCopyEcjFile(true).build()));
     }
 
-    private VolumeEcShardsCopyRequest.Builder copying(ServerAddress from) {
+    private VolumeEcShardsCopyRequest.Builder copyRequest(ServerAddress from) {
         return VolumeEcShardsCopyRequest.newBuilder()
                 .setVolumeId(id.bits()).setCollection(collection.text()).setSourceDataNode(from.toString())
                 .setIoBytePerSecond(context.bytesPerSecond());
     }
 
     void mountShards(ServerAddress server, int shards) throws StepFailedException {
-        servers().ask("mount shards " + numbers(shards) + " of volume " + id, server, VolumeServers.SHORT,
+        servers().invoke("mount shards " + shardIds(shards) + " of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
                 stub -> stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder()
-                        .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(numbers(shards)).build()));
+                        .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(shardIds(shards)).build()));
     }
 
     /**
@@ -113,7 +113,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
      * @return the volume's shards that the server now serves; 0 if it has none or does not respond
      */
     int mountWithoutIndex(ServerAddress server) {
-        return mountWhatIsThere(server, VolumeEcShardsMountRequest.newBuilder().setRecoverMissingIndex(true));
+        return mountAvailable(server, VolumeEcShardsMountRequest.newBuilder().setRecoverMissingIndex(true));
     }
 
     /**
@@ -122,16 +122,16 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
      * @return the volume's shards that the server now serves
      */
     int mountAll(ServerAddress server) {
-        return mountWhatIsThere(server, VolumeEcShardsMountRequest.newBuilder().addAllShardIds(numbers(ANY_SHARD)));
+        return mountAvailable(server, VolumeEcShardsMountRequest.newBuilder().addAllShardIds(shardIds(ANY_SHARD)));
     }
 
-    private int mountWhatIsThere(ServerAddress server, VolumeEcShardsMountRequest.Builder request) {
+    private int mountAvailable(ServerAddress server, VolumeEcShardsMountRequest.Builder request) {
         request.setVolumeId(id.bits()).setCollection(collection.text());
         try {
-            servers().ask("mount shards of volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeEcShardsMount(request.build()));
-        } catch (StepFailedException notAll) {
+            servers().invoke("mount shards of volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsMount(request.build()));
+        } catch (StepFailedException partial) {
             // The server reports an error for shards it lacks, but still mounts the rest.
-            if (notAll.isUnreachable()) return 0;
+            if (partial.isUnreachable()) return 0;
         }
         try {
             return mounted(server);
@@ -144,7 +144,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     int mounted(ServerAddress server) throws StepFailedException {
         int bits = 0;
         VolumeEcShardsInfoRequest request = VolumeEcShardsInfoRequest.newBuilder().setVolumeId(id.bits()).build();
-        List<EcShardInfo> found = servers().ask("list the shards of volume " + id, server, VolumeServers.SHORT,
+        List<EcShardInfo> found = servers().invoke("list the shards of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
                 stub -> stub.volumeEcShardsInfo(request)).getEcShardInfosList();
         for (EcShardInfo shard : found) {
             if (shard.getSize() > 0) bits |= 1 << shard.getShardId();
@@ -154,30 +154,30 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
 
     void unmountShards(ServerAddress server, int shards) throws StepFailedException {
         context.requireLock();
-        servers().ask("unmount shards " + numbers(shards) + " of volume " + id, server, VolumeServers.SHORT,
+        servers().invoke("unmount shards " + shardIds(shards) + " of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
                 stub -> stub.volumeEcShardsUnmount(VolumeEcShardsUnmountRequest.newBuilder()
-                        .setVolumeId(id.bits()).addAllShardIds(numbers(shards)).build()));
+                        .setVolumeId(id.bits()).addAllShardIds(shardIds(shards)).build()));
     }
 
     /** Unmounts shards and deletes their files. */
     void deleteShards(ServerAddress server, int shards) throws StepFailedException {
         unmountShards(server, shards);
-        servers().ask("delete shards " + numbers(shards) + " of volume " + id, server, VolumeServers.SHORT,
+        servers().invoke("delete shards " + shardIds(shards) + " of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
                 stub -> stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder()
-                        .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(numbers(shards)).build()));
+                        .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(shardIds(shards)).build()));
     }
 
     /** Deletes all shards encoded before the given time. */
     void deleteOlderShards(ServerAddress server, long encodeEpochNanos) throws StepFailedException {
         context.requireLock();
-        servers().ask("delete the stale shards of volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeEcShardsDelete(
+        servers().invoke("delete the stale shards of volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsDelete(
                 VolumeEcShardsDeleteRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text())
                         .setFullTeardown(true).setEncodeTsNs(encodeEpochNanos).build()));
     }
 
     /** Rebuilds the shards that a server lacks from those it has. */
     void rebuild(ServerAddress server) throws StepFailedException {
-        askLong("rebuild shards of volume " + id, server, stub -> stub.volumeEcShardsRebuild(
+        callLong("rebuild shards of volume " + id, server, stub -> stub.volumeEcShardsRebuild(
                 VolumeEcShardsRebuildRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build()));
     }
 
@@ -191,12 +191,12 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         VolumeEcShardsToVolumeRequest request =
                 VolumeEcShardsToVolumeRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build();
         try {
-            askLong("decode volume " + id, server, stub -> stub.volumeEcShardsToVolume(request));
+            callLong("decode volume " + id, server, stub -> stub.volumeEcShardsToVolume(request));
         } catch (StepFailedException failed) {
             if (ErrorCode.of(failed) == ErrorCode.VOLUME_EMPTY) return false;
             throw failed;
         }
-        servers().ask("mount volume " + id, server, VolumeServers.SHORT, stub -> stub.volumeMount(
+        servers().invoke("mount volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMount(
                 VolumeMountRequest.newBuilder().setVolumeId(id.bits()).build()));
         markDeletable(server);
         return true;
@@ -204,13 +204,13 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
 
     /** Reads every file from the shards, wherever they are stored. */
     ScrubEcVolumeResponse readAll(ServerAddress server) throws StepFailedException {
-        return askLong("read all files in the shards of volume " + id, server, stub -> stub.scrubEcVolume(
+        return callLong("read all files in the shards of volume " + id, server, stub -> stub.scrubEcVolume(
                 ScrubEcVolumeRequest.newBuilder().addVolumeIds(id.bits()).setMode(VolumeScrubMode.FULL).build()));
     }
 
     void deleteReplica(ServerAddress server) throws StepFailedException {
         context.requireLock();
-        servers().ask("delete volume " + id, server, VolumeServers.LONG, stub -> stub.volumeDelete(
+        servers().invoke("delete volume " + id, server, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeDelete(
                 VolumeDeleteRequest.newBuilder().setVolumeId(id.bits()).build()));
     }
 }

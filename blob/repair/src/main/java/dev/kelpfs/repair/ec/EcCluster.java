@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
  * @param plain replicas of regular volumes, by id; such a volume may also have shards
  * @param ecVolumes erasure-coded volumes, by id
  */
-public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> plain, Map<VolumeId, VolumeShards> coded) {
+public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainReplica>> plain, Map<VolumeId, VolumeShards> ecVolumes) {
     /** A replica of a regular volume. */
-    public record PlainCopy(ServerAddress server, VolumeInformationMessage volume) {}
+    public record PlainReplica(ServerAddress server, VolumeInformationMessage volume) {}
 
     private record Found(ServerAddress server, VolumeEcShardInformationMessage info) {}
 
@@ -44,7 +44,7 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> p
      */
     public static EcCluster of(TopologyInfo topology, ShardRatios ratios) {
         List<EcServer> servers = new ArrayList<>();
-        Map<VolumeId, List<PlainCopy>> plain = new TreeMap<>();
+        Map<VolumeId, List<PlainReplica>> plain = new TreeMap<>();
         Map<VolumeId, List<Found>> shardsOf = new TreeMap<>();
         for (DataCenterInfo center : topology.getDataCenterInfosList()) {
             for (RackInfo rack : center.getRackInfosList()) {
@@ -53,12 +53,12 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> p
                     long shards = 0;
                     long free = 0;
                     for (DiskInfo disk : node.getDiskInfosMap().values()) {
-                        long there = disk.getEcShardInfosList().stream().mapToLong(info -> Integer.bitCount(info.getEcIndexBits())).sum();
+                        long diskShards = disk.getEcShardInfosList().stream().mapToLong(info -> Integer.bitCount(info.getEcIndexBits())).sum();
                         long slots = disk.getMaxVolumeCount() - disk.getVolumeCount();
-                        free += Math.max(0, slots * SHARDS_PER_SLOT - there);
-                        shards += there;
+                        free += Math.max(0, slots * SHARDS_PER_SLOT - diskShards);
+                        shards += diskShards;
                         for (VolumeInformationMessage volume : disk.getVolumeInfosList()) {
-                            plain.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>()).add(new PlainCopy(address, volume));
+                            plain.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>()).add(new PlainReplica(address, volume));
                         }
                         for (VolumeEcShardInformationMessage volume : disk.getEcShardInfosList()) {
                             shardsOf.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>()).add(new Found(address, volume));
@@ -68,17 +68,17 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> p
                 }
             }
         }
-        Map<VolumeId, VolumeShards> coded = new TreeMap<>();
-        shardsOf.forEach((id, found) -> coded.put(id, coded(id, found)));
-        Map<VolumeId, ShardRatio> known = ratios.of(coded.values().stream()
+        Map<VolumeId, VolumeShards> ecVolumes = new TreeMap<>();
+        shardsOf.forEach((id, found) -> ecVolumes.put(id, ecVolumes(id, found)));
+        Map<VolumeId, ShardRatio> known = ratios.of(ecVolumes.values().stream()
                 .map(volume -> new ShardRatios.Run(volume.id(), volume.encodeEpochNanos(), volume.shards().keySet())).toList());
-        known.forEach((id, ratio) -> coded.computeIfPresent(id, (_, volume) -> volume.by(ratio)));
-        return new EcCluster(List.copyOf(servers), plain, coded);
+        known.forEach((id, ratio) -> ecVolumes.computeIfPresent(id, (_, volume) -> volume.withRatio(ratio)));
+        return new EcCluster(List.copyOf(servers), plain, ecVolumes);
     }
 
     /** Returns the volumes that have enough shards to be read. */
     public Set<VolumeId> readable() {
-        return coded.values().stream().filter(VolumeShards::isReadable).map(VolumeShards::id).collect(Collectors.toSet());
+        return ecVolumes.values().stream().filter(VolumeShards::isReadable).map(VolumeShards::id).collect(Collectors.toSet());
     }
 
     /**
@@ -86,20 +86,20 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainCopy>> p
      * stale.
      */
     public boolean areShardsNewer(VolumeId id) {
-        VolumeShards volume = coded.get(id);
+        VolumeShards volume = ecVolumes.get(id);
         return volume != null && plain.getOrDefault(id, List.of()).stream()
-                .allMatch(copy -> TimeUnit.SECONDS.toNanos(copy.volume().getModifiedAtSecond()) < volume.encodeEpochNanos());
+                .allMatch(replica -> TimeUnit.SECONDS.toNanos(replica.volume().getModifiedAtSecond()) < volume.encodeEpochNanos());
     }
 
-    private static VolumeShards coded(VolumeId id, List<Found> found) {
+    private static VolumeShards ecVolumes(VolumeId id, List<Found> found) {
         long newest = found.stream().mapToLong(shards -> shards.info.getEncodeTsNs()).max().orElse(0);
         Map<ServerAddress, Integer> shards = new HashMap<>();
         Set<ServerAddress> outdated = new HashSet<>();
         for (Found some : found) {
             // Zero means the server has not reported the timestamp yet or does not support it.
-            boolean fits = some.info.getEncodeTsNs() == newest || some.info.getEncodeTsNs() == 0;
+            boolean isCurrent = some.info.getEncodeTsNs() == newest || some.info.getEncodeTsNs() == 0;
             // A server reports a volume once per disk that holds any of its shards.
-            if (fits) shards.merge(some.server, some.info.getEcIndexBits(), (one, more) -> one | more);
+            if (isCurrent) shards.merge(some.server, some.info.getEcIndexBits(), (one, more) -> one | more);
             else outdated.add(some.server);
         }
         return new VolumeShards(

@@ -19,17 +19,17 @@ import java.util.random.RandomGenerator;
  * @param cancellation cancels copying, encoding and rebuilding
  */
 public record EcContext(
-        RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayGoOn, Pause pause, Consumer<String> progress,
+        RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayContinue, Sleeper sleeper, Consumer<String> progress,
         long bytesPerSecond, Cancellation cancellation) {
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-    private static final int LOOKS = 60;
-    private static final int FIRST_PAUSE_MILLIS = 10;
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+    private static final int MAX_POLLS = 60;
+    private static final int INITIAL_BACKOFF_MILLIS = 10;
     private static final int MAX_DOUBLINGS = 10;
 
     /** Creates a context without cancellation that uses the servers' own rate limits. */
     public EcContext(
-            RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayGoOn, Pause pause, Consumer<String> progress) {
-        this(channels, random, master, mayGoOn, pause, progress, 0, new Cancellation());
+            RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayContinue, Sleeper sleeper, Consumer<String> progress) {
+        this(channels, random, master, mayContinue, sleeper, progress, 0, new Cancellation());
     }
 
     /** Fetches the cluster state from the master. */
@@ -38,13 +38,13 @@ public record EcContext(
     }
 
     /** Sleeps for a given duration. */
-    public interface Pause {
-        void of(Duration time) throws InterruptedException;
+    public interface Sleeper {
+        void sleep(Duration time) throws InterruptedException;
     }
 
     /** Throws if the admin lock may have been lost. */
     void requireLock() throws StepFailedException {
-        if (!mayGoOn.getAsBoolean()) throw new StepFailedException("admin lock lost; no further steps were started. Run the command again");
+        if (!mayContinue.getAsBoolean()) throw new StepFailedException("admin lock lost; no further steps were started. Run the command again");
     }
 
     /**
@@ -54,11 +54,11 @@ public record EcContext(
      * @param what completes the message "timed out waiting for the master to see ..."
      */
     EcCluster await(String what, Predicate<EcCluster> condition) throws StepFailedException, InterruptedException {
-        for (int look = 0; look < LOOKS; look++) {
+        for (int attempt = 0; attempt < MAX_POLLS; attempt++) {
             EcCluster now = master.cluster();
             if (condition.test(now)) return now;
-            Duration longer = Duration.ofMillis((long) FIRST_PAUSE_MILLIS << Math.min(look, MAX_DOUBLINGS));
-            pause.of(longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE);
+            Duration backoff = Duration.ofMillis((long) INITIAL_BACKOFF_MILLIS << Math.min(attempt, MAX_DOUBLINGS));
+            sleeper.sleep(backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF);
         }
         throw new StepFailedException("timed out waiting for the master to see " + what + "; check the server logs");
     }

@@ -37,7 +37,7 @@ record EncodingCalls(RpcChannels channels) {
     void encode(ServerAddress server, VolumeId volume, CollectionName collection, ShardRatio ratio) throws StepFailedException {
         try {
             new VolumeServers(channels).requireResponse(server);
-            stub(server, VolumeServers.LONG).encode(EncodeRequest.newBuilder()
+            stub(server, VolumeServers.LONG_TIMEOUT).encode(EncodeRequest.newBuilder()
                     .setVolumeId(volume.bits()).setCollection(collection.text())
                     .setDataShards(ratio.data()).setParityShards(ratio.parity()).build());
         } catch (StatusRuntimeException failed) {
@@ -45,9 +45,9 @@ record EncodingCalls(RpcChannels channels) {
         }
     }
 
-    private EncodingsGrpc.EncodingsBlockingStub stub(ServerAddress server, Duration longest) {
+    private EncodingsGrpc.EncodingsBlockingStub stub(ServerAddress server, Duration timeout) {
         return EncodingsGrpc.newBlockingStub(channels.to(server))
-                .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS);
+                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static StepFailedException failed(String what, ServerAddress server, StatusRuntimeException failed) {

@@ -5,7 +5,7 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster.PlainCopy;
+import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
 import dev.kelpfs.repair.ec.ShardPlacement.Move;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.Comparator;
@@ -30,16 +30,16 @@ public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards 
      * @param id a volume that has replicas in this cluster
      */
     public static EncodingPlan of(EcCluster cluster, VolumeId id, ShardRatio ratio) {
-        List<PlainCopy> copies = Objects.requireNonNull(cluster.plain().get(id));
+        List<PlainReplica> replicas = Objects.requireNonNull(cluster.plain().get(id));
         List<EcServer> holders = cluster.servers().stream()
-                .filter(server -> copies.stream().anyMatch(copy -> copy.server().equals(server.address()))).toList();
+                .filter(server -> replicas.stream().anyMatch(replica -> replica.server().equals(server.address()))).toList();
         ServerAddress source = holders.stream().max(Comparator.comparingLong(EcServer::freeShards)).orElseThrow().address();
-        VolumeInformationMessage volume = copies.getFirst().volume();
+        VolumeInformationMessage volume = replicas.getFirst().volume();
         VolumeShards result = new VolumeShards(
                 id, new CollectionName(volume.getCollection()), ratio, 0, Map.of(source, ratio.allBits()), Set.of());
         List<Move> moves = ShardPlacement.moves(result, cluster.servers());
         for (Move move : moves) result = result.after(move);
-        FaultTolerance before = FaultTolerance.ofCopies(holders, ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()));
+        FaultTolerance before = FaultTolerance.ofReplicas(holders, ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()));
         return new EncodingPlan(source, moves, result, before, FaultTolerance.ofShards(result, cluster.servers()));
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ShardRatio;
-import dev.kelpfs.repair.ec.EcCluster.PlainCopy;
+import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +30,12 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
      *
      * @param sizeLimitBytes the volume size limit
      */
-    public Optional<ShardRatio> ratio(List<PlainCopy> copies, long sizeLimitBytes, long nowEpochSeconds) {
-        boolean isDue = copies.stream().map(PlainCopy::volume).allMatch(copy ->
-                copy.getTtl() == 0 && copy.getRemoteStorageName().isEmpty()
-                        && copy.getFileCount() > copy.getDeleteCount()
-                        && copy.getSize() >= sizeLimitBytes / PERCENT * fullPercent
-                        && nowEpochSeconds - copy.getModifiedAtSecond() >= quietFor.toSeconds());
-        return isDue ? ratios.apply(copies.getFirst().volume().getCollection()) : Optional.empty();
+    public Optional<ShardRatio> ratio(List<PlainReplica> replicas, long sizeLimitBytes, long nowEpochSeconds) {
+        boolean isDue = replicas.stream().map(PlainReplica::volume).allMatch(replica ->
+                replica.getTtl() == 0 && replica.getRemoteStorageName().isEmpty()
+                        && replica.getFileCount() > replica.getDeleteCount()
+                        && replica.getSize() >= sizeLimitBytes / PERCENT * fullPercent
+                        && nowEpochSeconds - replica.getModifiedAtSecond() >= quietFor.toSeconds());
+        return isDue ? ratios.apply(replicas.getFirst().volume().getCollection()) : Optional.empty();
     }
 }

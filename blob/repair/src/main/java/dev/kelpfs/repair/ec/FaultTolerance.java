@@ -19,9 +19,9 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
      *
      * @param placement the volume's placement, also taken into account because some replicas may be offline
      */
-    static FaultTolerance ofCopies(Collection<EcServer> holders, ReplicaPlacement placement) {
+    static FaultTolerance ofReplicas(Collection<EcServer> holders, ReplicaPlacement placement) {
         return new FaultTolerance(
-                Math.max(groups(holders, EcServer::toString), placement.copies()) - 1,
+                Math.max(groups(holders, EcServer::toString), placement.replicaCount()) - 1,
                 Math.max(groups(holders, EcServer::rackName) - 1, placement.otherRacks() + placement.otherDataCenters()),
                 Math.max(groups(holders, EcServer::dataCenter) - 1, placement.otherDataCenters()));
     }
@@ -35,11 +35,11 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
      */
     static FaultTolerance ofShards(VolumeShards volume, Collection<EcServer> servers) {
         return new FaultTolerance(
-                survived(volume, servers, EcServer::toString), survived(volume, servers, EcServer::rackName),
-                survived(volume, servers, EcServer::dataCenter));
+                toleratedFailures(volume, servers, EcServer::toString), toleratedFailures(volume, servers, EcServer::rackName),
+                toleratedFailures(volume, servers, EcServer::dataCenter));
     }
 
-    private static int survived(VolumeShards volume, Collection<EcServer> servers, Function<EcServer, String> group) {
+    private static int toleratedFailures(VolumeShards volume, Collection<EcServer> servers, Function<EcServer, String> group) {
         Map<String, Integer> shards = new HashMap<>();
         for (EcServer server : servers) shards.merge(group.apply(server), Integer.bitCount(volume.on(server.address())), Integer::sum);
         List<Integer> largestFirst = new ArrayList<>(shards.values());

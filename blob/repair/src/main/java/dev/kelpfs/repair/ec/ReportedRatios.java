@@ -37,12 +37,12 @@ public final class ReportedRatios implements ShardRatios {
     public Map<VolumeId, ShardRatio> of(Collection<Run> runs) {
         if (known.size() > MAX_CACHED) known.clear();
         Map<VolumeId, ShardRatio> ratios = new HashMap<>();
-        Set<ServerAddress> asked = new HashSet<>();
+        Set<ServerAddress> queried = new HashSet<>();
         for (Run run : runs) {
             Key key = new Key(run.volume(), run.encodeEpochNanos());
             for (ServerAddress holder : run.holders()) {
                 if (known.containsKey(key)) break;
-                if (asked.add(holder)) ask(holder, runs);
+                if (queried.add(holder)) query(holder, runs);
             }
             ShardRatio ratio = known.get(key);
             if (ratio != null) ratios.put(run.volume(), ratio);
@@ -50,7 +50,7 @@ public final class ReportedRatios implements ShardRatios {
         return ratios;
     }
 
-    private void ask(ServerAddress holder, Collection<Run> runs) {
+    private void query(ServerAddress holder, Collection<Run> runs) {
         try {
             Optional<List<EncodedVolume>> volumes = calls.list(holder);
             if (volumes.isPresent()) {
@@ -64,8 +64,8 @@ public final class ReportedRatios implements ShardRatios {
             for (Run run : runs) {
                 if (run.holders().contains(holder)) known.put(new Key(run.volume(), run.encodeEpochNanos()), ShardRatio.DEFAULT);
             }
-        } catch (StepFailedException silent) {
-            LOG.debug("{}", silent.getMessage());
+        } catch (StepFailedException unreachable) {
+            LOG.debug("{}", unreachable.getMessage());
         }
     }
 }

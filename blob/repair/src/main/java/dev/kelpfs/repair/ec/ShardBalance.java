@@ -65,7 +65,7 @@ public final class ShardBalance {
      */
     public static List<Steps> plan(EcCluster cluster, Predicate<VolumeShards> wanted) {
         ShardBalance balance = new ShardBalance(cluster);
-        cluster.coded().values().stream().filter(wanted).forEach(balance::spread);
+        cluster.ecVolumes().values().stream().filter(wanted).forEach(balance::spread);
         while (balance.moveToEmptierServer()) {
             // Terminates because every move reduces the usage of the fullest servers.
         }
@@ -74,17 +74,17 @@ public final class ShardBalance {
 
     private void spread(VolumeShards volume) {
         Map<ServerAddress, Integer> surplus = surplus(volume);
-        VolumeShards once = volume;
+        VolumeShards deduplicated = volume;
         for (Map.Entry<ServerAddress, Integer> extra : surplus.entrySet()) {
-            once = once.with(extra.getKey(), once.on(extra.getKey()) & ~extra.getValue());
+            deduplicated = deduplicated.with(extra.getKey(), deduplicated.on(extra.getKey()) & ~extra.getValue());
             servers.computeIfPresent(extra.getKey(), (_, server) -> server.with(-Integer.bitCount(extra.getValue())));
         }
         List<Move> moves = new ArrayList<>();
         List<ServerAddress> outdated = volume.outdated().stream().sorted(Comparator.comparing(ServerAddress::toString)).toList();
         Steps plan = new Steps(volume, outdated, surplus, moves);
         steps.put(volume, plan);
-        after.put(volume, once);
-        for (Move move : ShardPlacement.moves(once, List.copyOf(servers.values()))) add(plan, move);
+        after.put(volume, deduplicated);
+        for (Move move : ShardPlacement.moves(deduplicated, List.copyOf(servers.values()))) add(plan, move);
     }
 
     private void add(Steps plan, Move move) {
@@ -131,16 +131,16 @@ public final class ShardBalance {
     }
 
     private Optional<Move> move(VolumeShards volume, EcServer from, EcServer to) {
-        int there = volume.on(from.address());
-        int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(there & ~volume.on(to.address()));
-        boolean asWell = shard >= 0 && Integer.bitCount(volume.on(to.address())) < Integer.bitCount(there)
-                && isSpreadAsWell(volume, from, to, EcServer::dataCenter)
-                && isSpreadAsWell(volume, from, to, EcServer::rackName);
-        return asWell ? Optional.of(new Move(shard, from.address(), to.address())) : Optional.empty();
+        int sourceShards = volume.on(from.address());
+        int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(sourceShards & ~volume.on(to.address()));
+        boolean allowed = shard >= 0 && Integer.bitCount(volume.on(to.address())) < Integer.bitCount(sourceShards)
+                && preservesSpread(volume, from, to, EcServer::dataCenter)
+                && preservesSpread(volume, from, to, EcServer::rackName);
+        return allowed ? Optional.of(new Move(shard, from.address(), to.address())) : Optional.empty();
     }
 
     /** Returns whether moving one shard keeps the volume at least as well spread across the given failure domain. */
-    private boolean isSpreadAsWell(VolumeShards volume, EcServer from, EcServer to, Function<EcServer, String> group) {
+    private boolean preservesSpread(VolumeShards volume, EcServer from, EcServer to, Function<EcServer, String> group) {
         String old = group.apply(from);
         String target = group.apply(to);
         return old.equals(target) || count(volume, target, group) < count(volume, old, group);

@@ -24,7 +24,7 @@ public final class ShardBalancing {
     public EcCluster mountLeftovers(EcCluster cluster, Predicate<VolumeShards> selected) throws StepFailedException, InterruptedException {
         context.requireLock();
         Map<VolumeId, Map<ServerAddress, Integer>> found = new HashMap<>();
-        for (VolumeShards volume : cluster.coded().values()) {
+        for (VolumeShards volume : cluster.ecVolumes().values()) {
             if (!selected.test(volume)) continue;
             EcCalls calls = new EcCalls(context, volume.id(), volume.collection());
             for (ServerAddress holder : volume.shards().keySet()) {
@@ -34,7 +34,7 @@ public final class ShardBalancing {
         }
         if (found.isEmpty()) return cluster;
         return context.await("the remounted shards", now -> found.entrySet().stream().allMatch(volume -> {
-            VolumeShards known = now.coded().get(volume.getKey());
+            VolumeShards known = now.ecVolumes().get(volume.getKey());
             return known != null && volume.getValue().entrySet().stream().allMatch(on -> known.on(on.getKey()) == on.getValue());
         }));
     }

@@ -31,7 +31,7 @@ record ShardMoves(EcContext context, EcCalls calls) {
             calls.mountShards(to, shards);
             if ((calls.mounted(to) & shards) != shards) throw new StepFailedException(to + " is not serving the shards it mounted");
             context.await("the shards of volume " + calls.id() + " on " + to, now -> {
-                VolumeShards known = now.coded().get(calls.id());
+                VolumeShards known = now.ecVolumes().get(calls.id());
                 return known != null && (known.on(to) & shards) == shards;
             });
             // The target missed any deletions that arrived during the copy.

@@ -31,9 +31,9 @@ public final class ShardPlacement {
         for (ServerAddress from : volume.shards().keySet().stream().sorted(Comparator.comparing(ServerAddress::toString)).toList()) {
             int surplus = Integer.bitCount(volume.on(from)) - shares.getOrDefault(from, 0);
             // Move the highest shards first: they are parity shards, which are read only after a loss.
-            for (int left = volume.on(from); surplus > 0 && left != 0; surplus--) {
-                int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(left);
-                left &= ~(1 << shard);
+            for (int remaining = volume.on(from); surplus > 0 && remaining != 0; surplus--) {
+                int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(remaining);
+                remaining &= ~(1 << shard);
                 Optional<ServerAddress> to = missing.entrySet().stream().filter(entry -> entry.getValue() > 0)
                         .max(Map.Entry.<ServerAddress, Integer>comparingByValue()
                                 .thenComparing(entry -> entry.getKey().toString(), Comparator.reverseOrder()))
@@ -50,7 +50,7 @@ public final class ShardPlacement {
     static Map<ServerAddress, Integer> shares(int shards, VolumeShards volume, List<EcServer> servers) {
         Shares shares = new Shares(volume);
         for (int i = 0; i < shards; i++) {
-            Optional<EcServer> next = servers.stream().filter(shares::hasRoom).min(shares.order());
+            Optional<EcServer> next = servers.stream().filter(shares::hasSpace).min(shares.order());
             if (next.isEmpty()) break;
             shares.add(next.get());
         }
@@ -68,7 +68,7 @@ public final class ShardPlacement {
             this.volume = volume;
         }
 
-        boolean hasRoom(EcServer server) {
+        boolean hasSpace(EcServer server) {
             return share(server) < server.freeShards() + Integer.bitCount(volume.on(server.address()));
         }
 

@@ -26,28 +26,28 @@ public final class ShardRebuild {
         int missing = volume.missing();
         if (missing == 0) return;
         if (!volume.isReadable()) throw new StepFailedException(volume.tooFewShards());
-        ServerAddress where = volume.holderOfMost(volume.ratio().allBits());
+        ServerAddress rebuilder = volume.holderOfMost(volume.ratio().allBits());
         int copied = 0;
         try {
             for (Map.Entry<ServerAddress, Integer> holder : volume.shards().entrySet()) {
-                int useful = holder.getValue() & ~volume.on(where) & ~copied;
-                int stillNeeded = volume.ratio().data() - Integer.bitCount(volume.on(where) | copied);
+                int useful = holder.getValue() & ~volume.on(rebuilder) & ~copied;
+                int stillNeeded = volume.ratio().data() - Integer.bitCount(volume.on(rebuilder) | copied);
                 int needed = lowest(useful, stillNeeded);
                 // Any server may have deletions that the others missed.
-                if (needed == 0 && !holder.getKey().equals(where)) calls.copyJournal(holder.getKey(), where);
+                if (needed == 0 && !holder.getKey().equals(rebuilder)) calls.copyJournal(holder.getKey(), rebuilder);
                 if (needed == 0) continue;
                 copied |= needed;
-                calls.copy(holder.getKey(), where, needed);
+                calls.copy(holder.getKey(), rebuilder, needed);
             }
-            calls.rebuild(where);
+            calls.rebuild(rebuilder);
             // The rebuild also regenerated shards that exist on other servers; these are deleted at the end.
-            copied |= volume.ratio().allBits() & ~missing & ~volume.on(where);
-            calls.mountShards(where, missing);
+            copied |= volume.ratio().allBits() & ~missing & ~volume.on(rebuilder);
+            calls.mountShards(rebuilder, missing);
         } finally {
-            if (copied != 0) calls.deleteShards(where, copied);
+            if (copied != 0) calls.deleteShards(rebuilder, copied);
         }
-        context.progress().accept(volume + ": rebuilt " + Integer.bitCount(missing) + " shards on " + where);
-        VolumeShards complete = volume.with(where, volume.on(where) | missing);
+        context.progress().accept(volume + ": rebuilt " + Integer.bitCount(missing) + " shards on " + rebuilder);
+        VolumeShards complete = volume.with(rebuilder, volume.on(rebuilder) | missing);
         List<ShardPlacement.Move> moves = ShardPlacement.moves(complete, cluster.servers());
         new ShardMoves(context, calls).apply(moves);
     }
@@ -74,7 +74,7 @@ public final class ShardRebuild {
      */
     private static int lowest(int bits, int count) {
         int chosen = 0;
-        for (int left = bits; left != 0 && Integer.bitCount(chosen) < count; left &= left - 1) chosen |= Integer.lowestOneBit(left);
+        for (int remaining = bits; remaining != 0 && Integer.bitCount(chosen) < count; remaining &= remaining - 1) chosen |= Integer.lowestOneBit(remaining);
         return chosen;
     }
 }

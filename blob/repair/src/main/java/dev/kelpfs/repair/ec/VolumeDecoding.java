@@ -27,7 +27,7 @@ public final class VolumeDecoding {
     public void decode(VolumeId id) throws StepFailedException, InterruptedException {
         context.requireLock();
         EcCluster cluster = withUnmountedShards(context.master().cluster(), id);
-        VolumeShards volume = cluster.coded().get(id);
+        VolumeShards volume = cluster.ecVolumes().get(id);
         if (volume == null) {
             throw new StepFailedException(cluster.plain().containsKey(id)
                     ? "volume " + id + " is not erasure-coded. If an interrupted decode left it read-only, run volume.mark" + " -writable"
@@ -35,7 +35,7 @@ public final class VolumeDecoding {
         }
         EcCalls calls = new EcCalls(context, id, volume.collection());
         ShardedVolumeCheck check = new ShardedVolumeCheck(context.channels(), context.random());
-        List<EcCluster.PlainCopy> plain = cluster.plain().getOrDefault(id, List.of());
+        List<EcCluster.PlainReplica> plain = cluster.plain().getOrDefault(id, List.of());
         if (plain.isEmpty()) {
             if (!decodeOnOneServer(calls, volume)) {
                 context.requireLock();
@@ -49,27 +49,27 @@ public final class VolumeDecoding {
                 throw new StepFailedException(volume + " has " + plain.size() + " regular replicas in addition to its shards; remove the older ones");
             }
             calls.markDeletable(plain.getFirst().server());
-            check.repeatDeletions(id, volume.collection(), volume.shards().keySet(), plain.getFirst().server());
+            check.replayDeletions(id, volume.collection(), volume.shards().keySet(), plain.getFirst().server());
             for (ServerAddress holder : volume.shards().keySet()) {
                 check.requireAllInReplica(id, volume.collection(), plain.getFirst().server(), holder);
             }
         }
         EcCluster withDecoded = context.await("the decoded volume " + id, now -> now.plain().containsKey(id));
-        ServerAddress where = Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
+        ServerAddress target = Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.unmountShards(holder, EcCalls.ANY_SHARD);
         // From here on, deletions go to the new volume rather than the shards.
-        check.repeatDeletions(id, volume.collection(), volume.shards().keySet(), where);
+        check.replayDeletions(id, volume.collection(), volume.shards().keySet(), target);
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.deleteShards(holder, EcCalls.ANY_SHARD);
         // Must come last: otherwise, after an interruption, leftover shards could be mistaken for the newer state.
-        calls.markWritable(where);
-        context.progress().accept("volume " + id + " decoded to a regular volume on " + where);
+        calls.markWritable(target);
+        context.progress().accept("volume " + id + " decoded to a regular volume on " + target);
     }
 
     /** Remounts shards that an interrupted earlier run left unmounted, so that this run can resume. */
     private EcCluster withUnmountedShards(EcCluster cluster, VolumeId id) throws StepFailedException, InterruptedException {
-        if (cluster.coded().containsKey(id) || !cluster.plain().containsKey(id)) return cluster;
+        if (cluster.ecVolumes().containsKey(id) || !cluster.plain().containsKey(id)) return cluster;
         CollectionName collection = new CollectionName(cluster.plain().get(id).getFirst().volume().getCollection());
         EcCalls calls = new EcCalls(context, id, collection);
         Map<ServerAddress, Integer> found = new HashMap<>();
@@ -77,7 +77,7 @@ public final class VolumeDecoding {
         found.values().removeIf(shards -> shards == 0);
         if (found.isEmpty()) return cluster;
         return context.await("the shards of volume " + id,
-                now -> now.coded().containsKey(id) && now.coded().get(id).shards().equals(found));
+                now -> now.ecVolumes().containsKey(id) && now.ecVolumes().get(id).shards().equals(found));
     }
 
     /**
@@ -89,18 +89,18 @@ public final class VolumeDecoding {
         if ((volume.missing() & volume.ratio().dataBits()) != 0) {
             throw new StepFailedException(volume + " is missing data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
         }
-        ServerAddress where = volume.holderOfMost(volume.ratio().dataBits());
-        int localShards = volume.on(where);
+        ServerAddress target = volume.holderOfMost(volume.ratio().dataBits());
+        int localShards = volume.on(target);
         for (Map.Entry<ServerAddress, Integer> holder : volume.shards().entrySet()) {
-            if (holder.getKey().equals(where)) continue;
+            if (holder.getKey().equals(target)) continue;
             context.requireLock();
             int needed = holder.getValue() & volume.ratio().dataBits() & ~localShards;
             // Any server may have deletions that the others missed.
-            if (needed == 0) calls.copyJournal(holder.getKey(), where);
-            else calls.copy(holder.getKey(), where, needed);
+            if (needed == 0) calls.copyJournal(holder.getKey(), target);
+            else calls.copy(holder.getKey(), target, needed);
             localShards |= needed;
         }
-        calls.mountShards(where, localShards & volume.ratio().dataBits());
-        return calls.decode(where);
+        calls.mountShards(target, localShards & volume.ratio().dataBits());
+        return calls.decode(target);
     }
 }

@@ -4,8 +4,8 @@ import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster.PlainCopy;
-import dev.kelpfs.repair.step.CopyReconciler;
+import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
+import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.ShardedVolumeCheck;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeDigests;
@@ -22,7 +22,7 @@ public final class VolumeEncoding {
     private final EcCluster cluster;
     private final VolumeId id;
     private final ShardRatio ratio;
-    private final List<PlainCopy> copies;
+    private final List<PlainReplica> replicas;
     private final EcCalls calls;
     private final ShardedVolumeCheck check;
 
@@ -37,11 +37,11 @@ public final class VolumeEncoding {
         this.id = id;
         this.ratio = ratio;
         if (!cluster.plain().containsKey(id)) {
-            throw new StepFailedException(cluster.coded().containsKey(id) ? "volume " + id + " is already erasure-coded"
+            throw new StepFailedException(cluster.ecVolumes().containsKey(id) ? "volume " + id + " is already erasure-coded"
                     : "no volume with id " + id + "; run volume.list to list volumes");
         }
-        this.copies = cluster.plain().get(id);
-        this.calls = new EcCalls(context, id, new CollectionName(copies.getFirst().volume().getCollection()));
+        this.replicas = cluster.plain().get(id);
+        this.calls = new EcCalls(context, id, new CollectionName(replicas.getFirst().volume().getCollection()));
         this.check = new ShardedVolumeCheck(context.channels(), context.random());
     }
 
@@ -53,44 +53,44 @@ public final class VolumeEncoding {
      */
     public void run() throws StepFailedException, InterruptedException {
         context.requireLock();
-        VolumeShards old = cluster.coded().get(id);
+        VolumeShards old = cluster.ecVolumes().get(id);
         if (old != null && old.missing() == 0) {
             // An earlier run was interrupted near its end, or a server holding a replica was down at the time.
             check.requireAllInShards(id, calls.collection(), addresses(), old.shards().keySet());
             removeReplicas();
             return;
         }
-        if (!ratio.equals(ShardRatio.DEFAULT)) requireOtherRatios();
+        if (!ratio.equals(ShardRatio.DEFAULT)) requireCustomRatioSupport();
         if (old != null) {
             for (ServerAddress holder : old.shards().keySet()) {
-                check.requireAllInReplica(id, calls.collection(), copies.getFirst().server(), holder);
+                check.requireAllInReplica(id, calls.collection(), replicas.getFirst().server(), holder);
             }
         }
         EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
-        boolean coded = false;
+        boolean encoded = false;
         try {
-            for (PlainCopy copy : copies) calls.markReadOnly(copy.server());
-            makeCopiesEqual();
+            for (PlainReplica replica : replicas) calls.markReadOnly(replica.server());
+            reconcileReplicas();
             context.requireLock();
             // This includes shards from interrupted runs that were never mounted.
             for (EcServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
             encode(plan);
             verifyShards(plan.source());
-            coded = true;
+            encoded = true;
         } finally {
-            if (!coded) undo();
+            if (!encoded) rollBack();
         }
         removeReplicas();
         context.progress().accept("the shards of volume " + id + " tolerate the loss of " + plan.after());
     }
 
     private List<ServerAddress> addresses() {
-        return copies.stream().map(PlainCopy::server).toList();
+        return replicas.stream().map(PlainReplica::server).toList();
     }
 
     private void removeReplicas() throws StepFailedException {
         context.requireLock();
-        for (PlainCopy copy : copies) calls.deleteReplica(copy.server());
+        for (PlainReplica replica : replicas) calls.deleteReplica(replica.server());
         context.progress().accept("volume " + id + " is now erasure-coded");
     }
 
@@ -98,7 +98,7 @@ public final class VolumeEncoding {
      * Checks that all servers support custom ratios. Any server may receive shards, and SeaweedFS servers can only read
      * volumes with 10 data shards.
      */
-    private void requireOtherRatios() throws StepFailedException {
+    private void requireCustomRatioSupport() throws StepFailedException {
         EncodingCalls encodings = new EncodingCalls(context.channels());
         for (EcServer server : cluster.servers()) {
             if (encodings.list(server.address()).isPresent()) continue;
@@ -107,15 +107,15 @@ public final class VolumeEncoding {
     }
 
     /** Reconciles the replicas, so that the shards include files that only one of them has. */
-    private void makeCopiesEqual() throws StepFailedException {
-        CopyReconciler reconciler = new CopyReconciler(context.channels(), context.random());
+    private void reconcileReplicas() throws StepFailedException {
+        ReplicaReconciler reconciler = new ReplicaReconciler(context.channels(), context.random());
         List<ServerAddress> addresses = addresses();
-        if (reconciler.reconcile(id, addresses, CopyReconciler.Mode.COMPARE).equal()) return;
+        if (reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE).equal()) return;
         // Missing files cannot be written to a read-only volume.
-        for (ServerAddress copy : addresses) calls.markWritable(copy);
-        context.progress().accept(reconciler.reconcile(id, addresses, CopyReconciler.Mode.UNITE).text());
-        for (ServerAddress copy : addresses) calls.markReadOnly(copy);
-        CopyReconciler.Result now = reconciler.reconcile(id, addresses, CopyReconciler.Mode.COMPARE);
+        for (ServerAddress replica : addresses) calls.markWritable(replica);
+        context.progress().accept(reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.UNITE).text());
+        for (ServerAddress replica : addresses) calls.markReadOnly(replica);
+        ReplicaReconciler.Result now = reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE);
         if (!now.equal()) throw new StepFailedException(now.text() + "; nothing was encoded. Retry when the volume is not being written to");
     }
 
@@ -123,11 +123,11 @@ public final class VolumeEncoding {
         context.requireLock();
         calls.encode(plan.source(), ratio);
         context.progress().accept("volume " + id + ": generated shards on " + plan.source());
-        int staying = ratio.allBits() & ~plan.moves().stream().mapToInt(move -> 1 << move.shard()).sum();
-        if (staying != 0) calls.mountShards(plan.source(), staying);
+        int localShards = ratio.allBits() & ~plan.moves().stream().mapToInt(move -> 1 << move.shard()).sum();
+        if (localShards != 0) calls.mountShards(plan.source(), localShards);
         new ShardMoves(context, calls).apply(plan.moves());
         context.await("all mounted shards of volume " + id,
-                now -> now.coded().containsKey(id) && now.coded().get(id).missing() == 0);
+                now -> now.ecVolumes().containsKey(id) && now.ecVolumes().get(id).missing() == 0);
     }
 
     /**
@@ -137,11 +137,11 @@ public final class VolumeEncoding {
      */
     private void verifyShards(ServerAddress source) throws StepFailedException {
         long files = new VolumeDigests(context.channels(), context.random()).of(id, source).files();
-        VolumeShards volume = context.master().cluster().coded().get(id);
+        VolumeShards volume = context.master().cluster().ecVolumes().get(id);
         if (volume == null) throw new StepFailedException("the master no longer lists the shards of volume " + id);
         // Prefer a server that had no replica: it has only copied files, so this also verifies the copied index.
         ServerAddress reader = volume.shards().keySet().stream()
-                .filter(server -> copies.stream().noneMatch(copy -> copy.server().equals(server))).findFirst().orElse(source);
+                .filter(server -> replicas.stream().noneMatch(replica -> replica.server().equals(server))).findFirst().orElse(source);
         ScrubEcVolumeResponse found = calls.readAll(reader);
         if (found.getBrokenVolumeIdsCount() > 0 || found.getTotalFiles() != files) {
             throw new StepFailedException("shard verification failed for volume " + id + ": read " + found.getTotalFiles() + " of " + files + " files: " + String.join("; ", found.getDetailsList()));
@@ -153,12 +153,12 @@ public final class VolumeEncoding {
      * Rolls back, but only while the lock is held: otherwise another administrator may have completed the encoding, and
      * the shards may be the only data left.
      */
-    private void undo() {
+    private void rollBack() {
         try {
             context.requireLock();
             for (EcServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
-            for (PlainCopy copy : copies) {
-                if (!copy.volume().getReadOnly()) calls.markWritable(copy.server());
+            for (PlainReplica replica : replicas) {
+                if (!replica.volume().getReadOnly()) calls.markWritable(replica.server());
             }
         } catch (StepFailedException failed) {
             context.progress().accept("volume " + id + " was left read-only: " + failed.getMessage() + "; rerun the encoding or run volume.mark -writable");

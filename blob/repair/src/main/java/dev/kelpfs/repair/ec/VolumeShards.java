@@ -62,7 +62,7 @@ public record VolumeShards(
                 .orElseThrow().getKey();
     }
 
-    VolumeShards by(ShardRatio other) {
+    VolumeShards withRatio(ShardRatio other) {
         return new VolumeShards(id, collection, other, encodeEpochNanos, shards, outdated);
     }
 

@@ -84,13 +84,13 @@ public final class OrphanSearch {
      * @return the number of files deleted
      */
     public int delete(VolumeId volume, List<Found> found, boolean foundByAll) throws StepFailedException {
-        Set<NeedleKey> doomed = new HashSet<>();
-        found.forEach(each -> doomed.addAll(each.orphans));
-        if (foundByAll) found.forEach(each -> doomed.retainAll(Set.copyOf(each.orphans)));
+        Set<NeedleKey> toDelete = new HashSet<>();
+        found.forEach(each -> toDelete.addAll(each.orphans));
+        if (foundByAll) found.forEach(each -> toDelete.retainAll(Set.copyOf(each.orphans)));
         for (Found each : found) {
             ServerAddress server = each.server.address();
-            files.delete(volume, each.orphans.stream().filter(doomed::contains).toList(), server);
+            files.delete(volume, each.orphans.stream().filter(toDelete::contains).toList(), server);
         }
-        return doomed.size();
+        return toDelete.size();
     }
 }

@@ -15,11 +15,11 @@ public final class ReferencedFiles implements AutoCloseable {
     private static final long PRESENT = IndexEntry.of(8, 1);
 
     private final Map<VolumeId, NeedleIndex> byVolume = new HashMap<>();
-    private final Optional<RandomGenerator> forOthers;
+    private final Optional<RandomGenerator> seedsForNewVolumes;
 
     /** Creates a set that tracks all volumes. */
     public ReferencedFiles(RandomGenerator random) {
-        forOthers = Optional.of(random);
+        seedsForNewVolumes = Optional.of(random);
     }
 
     /**
@@ -28,12 +28,12 @@ public final class ReferencedFiles implements AutoCloseable {
      * @param volumes files in other volumes are ignored
      */
     public ReferencedFiles(Collection<VolumeId> volumes, RandomGenerator random) {
-        forOthers = Optional.empty();
+        seedsForNewVolumes = Optional.empty();
         for (VolumeId volume : volumes) byVolume.put(volume, new NeedleIndex(random.nextLong()));
     }
 
     public void add(VolumeId volume, NeedleKey key) {
-        forOthers.ifPresent(random -> byVolume.computeIfAbsent(volume, _ -> new NeedleIndex(random.nextLong())));
+        seedsForNewVolumes.ifPresent(random -> byVolume.computeIfAbsent(volume, _ -> new NeedleIndex(random.nextLong())));
         NeedleIndex keys = byVolume.get(volume);
         if (keys != null) keys.put(key.bits(), PRESENT);
     }

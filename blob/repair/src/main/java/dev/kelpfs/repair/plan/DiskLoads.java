@@ -20,8 +20,8 @@ final class DiskLoads {
         this.type = type;
         servers.forEach(server -> used.put(server.id(), server.slots(type).used()));
         this.targets = new TargetServers(
-                servers.stream().filter(server -> server.slots(type).most() > 0).toList(),
-                Comparator.comparingDouble((StorageServer server) -> share(server, 1)).thenComparing(StorageServer::id));
+                servers.stream().filter(server -> server.slots(type).max() > 0).toList(),
+                Comparator.comparingDouble((StorageServer server) -> usage(server, 1)).thenComparing(StorageServer::id));
     }
 
     void move(StorageServer from, StorageServer to) {
@@ -29,12 +29,12 @@ final class DiskLoads {
         targets.change(to, () -> used.merge(to.id(), 1L, Long::sum));
     }
 
-    boolean hasRoom(StorageServer server) {
-        return Objects.requireNonNull(used.get(server.id())) < server.slots(type).most();
+    boolean hasFreeSlot(StorageServer server) {
+        return Objects.requireNonNull(used.get(server.id())) < server.slots(type).max();
     }
 
     /** Returns the fraction of slots that would be in use after adding {@code more} volumes. */
-    double share(StorageServer server, int more) {
-        return (double) (Objects.requireNonNull(used.get(server.id())) + more) / server.slots(type).most();
+    double usage(StorageServer server, int more) {
+        return (double) (Objects.requireNonNull(used.get(server.id())) + more) / server.slots(type).max();
     }
 }

@@ -31,7 +31,7 @@ public final class MovePlanner {
     private final Set<VolumeId> moved = new HashSet<>();
     private final List<VolumeStep> steps = new ArrayList<>();
 
-    private record Copy(ReplicatedVolume volume, VolumeReplica replica) {
+    private record Candidate(ReplicatedVolume volume, VolumeReplica replica) {
         List<StorageServer> others() {
             return volume.replicas().stream().filter(other -> other != replica).map(VolumeReplica::server).toList();
         }
@@ -68,49 +68,49 @@ public final class MovePlanner {
     public static List<VolumeStep> evacuate(ClusterView cluster, StorageServer leaving, Predicate<StorageServer> targets) {
         MovePlanner planner = new MovePlanner(cluster);
         for (ReplicatedVolume volume : cluster.volumes()) {
-            volume.replicas().stream().filter(copy -> copy.server().id().equals(leaving.id())).findFirst()
-                    .ifPresent(here -> planner.steps.add(planner.leave(new Copy(volume, here), leaving, targets)));
+            volume.replicas().stream().filter(candidate -> candidate.server().id().equals(leaving.id())).findFirst()
+                    .ifPresent(local -> planner.steps.add(planner.evacuateReplica(new Candidate(volume, local), leaving, targets)));
         }
         return planner.steps;
     }
 
-    private VolumeStep leave(Copy copy, StorageServer leaving, Predicate<StorageServer> targets) {
-        ReplicatedVolume volume = copy.volume;
-        List<VolumeReplica> others = volume.replicas().stream().filter(other -> other != copy.replica).toList();
+    private VolumeStep evacuateReplica(Candidate candidate, StorageServer leaving, Predicate<StorageServer> targets) {
+        ReplicatedVolume volume = candidate.volume;
+        List<VolumeReplica> others = volume.replicas().stream().filter(other -> other != candidate.replica).toList();
         // Conflicting replicas may hold different files. A read-only replica may be left over from an interrupted move.
-        boolean areComplete = volume.contradiction().isEmpty() && others.stream().noneMatch(VolumeReplica::readOnly);
-        if (areComplete && others.size() == volume.placement().copies() && PlacementFit.fits(volume.placement(), copy.others())) {
-            return new VolumeStep.Trim(volume, copy.replica, others, "is being evacuated from " + leaving + " and has enough other replicas");
+        boolean areComplete = volume.conflict().isEmpty() && others.stream().noneMatch(VolumeReplica::readOnly);
+        if (areComplete && others.size() == volume.placement().replicaCount() && PlacementFit.fits(volume.placement(), candidate.others())) {
+            return new VolumeStep.Trim(volume, candidate.replica, others, "is being evacuated from " + leaving + " and has enough other replicas");
         }
-        DiskLoads disks = loads(copy.replica.diskType());
-        return target(copy, server -> targets.test(server) && disks.hasRoom(server))
-                .map(target -> move(copy, target, "is being evacuated from " + leaving))
+        DiskLoads disks = loads(candidate.replica.diskType());
+        return target(candidate, server -> targets.test(server) && disks.hasFreeSlot(server))
+                .map(target -> move(candidate, target, "is being evacuated from " + leaving))
                 .orElseGet(() -> new VolumeStep.Stuck(volume, "cannot be evacuated from " + leaving + ": no other server with free slots satisfies its replication;" + " free slots with volume.deleteEmpty, raise -max, or add a server"));
     }
 
     /** Always moves from the fullest server that still has a movable volume. */
     private void balance(DiskType type, List<ReplicatedVolume> volumes) {
         DiskLoads disks = loads(type);
-        Map<String, Queue<Copy>> copies = new HashMap<>();
+        Map<String, Queue<Candidate>> replicas = new HashMap<>();
         for (ReplicatedVolume volume : volumes) {
             if (moved.contains(volume.id())) continue;
             for (VolumeReplica replica : volume.replicas()) {
                 if (!replica.diskType().equals(type) || replica.tiered()) continue;
-                copies.computeIfAbsent(replica.server().id(), _ -> new ArrayDeque<>()).add(new Copy(volume, replica));
+                replicas.computeIfAbsent(replica.server().id(), _ -> new ArrayDeque<>()).add(new Candidate(volume, replica));
             }
         }
         NavigableSet<StorageServer> sources = new TreeSet<>(
-                Comparator.comparingDouble((StorageServer server) -> -disks.share(server, 0)).thenComparing(StorageServer::id));
-        cluster.servers().stream().filter(server -> copies.containsKey(server.id()) && server.slots(type).most() > 0).forEach(sources::add);
+                Comparator.comparingDouble((StorageServer server) -> -disks.usage(server, 0)).thenComparing(StorageServer::id));
+        cluster.servers().stream().filter(server -> replicas.containsKey(server.id()) && server.slots(type).max() > 0).forEach(sources::add);
         while (!sources.isEmpty()) {
             StorageServer source = sources.pollFirst();
-            Optional<VolumeStep.Move> step = next(source, disks, Objects.requireNonNull(copies.get(source.id())));
+            Optional<VolumeStep.Move> step = next(source, disks, Objects.requireNonNull(replicas.get(source.id())));
             if (step.isEmpty()) continue;
             StorageServer target = step.get().target();
-            boolean gives = sources.remove(target);
+            boolean isSource = sources.remove(target);
             disks.move(source, target);
             sources.add(source);
-            if (gives) sources.add(target);
+            if (isSource) sources.add(target);
             moved.add(step.get().volume().id());
             steps.add(step.get());
         }
@@ -121,29 +121,29 @@ public final class MovePlanner {
      *
      * @param replicas the server's candidate replicas; those examined are removed from the queue
      */
-    private Optional<VolumeStep.Move> next(StorageServer source, DiskLoads disks, Queue<Copy> copies) {
+    private Optional<VolumeStep.Move> next(StorageServer source, DiskLoads disks, Queue<Candidate> replicas) {
         // An over-capacity source is no reason to overfill another server.
-        double least = Math.min(1, disks.share(source, -1));
-        if (disks.targets.best().filter(server -> disks.share(server, 1) <= least).isEmpty()) return Optional.empty();
-        for (Copy copy = copies.poll(); copy != null; copy = copies.poll()) {
-            if (moved.contains(copy.volume.id())) continue;
-            Optional<StorageServer> target = target(copy, _ -> true).filter(server -> disks.share(server, 1) <= least);
+        double maxTargetUsage = Math.min(1, disks.usage(source, -1));
+        if (disks.targets.best().filter(server -> disks.usage(server, 1) <= maxTargetUsage).isEmpty()) return Optional.empty();
+        for (Candidate candidate = replicas.poll(); candidate != null; candidate = replicas.poll()) {
+            if (moved.contains(candidate.volume.id())) continue;
+            Optional<StorageServer> target = target(candidate, _ -> true).filter(server -> disks.usage(server, 1) <= maxTargetUsage);
             if (target.isEmpty()) continue;
             return Optional.of(new VolumeStep.Move(
-                    copy.volume, copy.replica, target.get(), "is on a server with higher usage than others"));
+                    candidate.volume, candidate.replica, target.get(), "is on a server with higher usage than others"));
         }
         return Optional.empty();
     }
 
-    private VolumeStep move(Copy copy, StorageServer target, String reason) {
-        loads(copy.replica.diskType()).move(copy.replica.server(), target);
-        return new VolumeStep.Move(copy.volume, copy.replica, target, reason);
+    private VolumeStep move(Candidate candidate, StorageServer target, String reason) {
+        loads(candidate.replica.diskType()).move(candidate.replica.server(), target);
+        return new VolumeStep.Move(candidate.volume, candidate.replica, target, reason);
     }
 
     /** Returns the least-used server that a replica may move to. */
-    private Optional<StorageServer> target(Copy copy, Predicate<StorageServer> isPossible) {
-        return loads(copy.replica.diskType()).targets.best(
-                copy.volume.placement(), copy.others(), server -> !copy.volume.isOn(server) && isPossible.test(server));
+    private Optional<StorageServer> target(Candidate candidate, Predicate<StorageServer> isEligible) {
+        return loads(candidate.replica.diskType()).targets.best(
+                candidate.volume.placement(), candidate.others(), server -> !candidate.volume.isOn(server) && isEligible.test(server));
     }
 
     private DiskLoads loads(DiskType type) {

@@ -23,17 +23,17 @@ import java.util.stream.Collectors;
  */
 public final class RepairPlanner {
     /** Caps the number of replicas considered, because every combination is tried. */
-    private static final int MAX_COPIES = 12;
+    private static final int MAX_REPLICAS = 12;
     /** Maximum number of servers listed in a message. */
-    private static final int MAX_NAMED = 10;
+    private static final int MAX_LISTED_SERVERS = 10;
 
     private final ClusterView cluster;
     /** Slots used by earlier steps of this plan, by server and disk type. */
-    private final Map<Room, Long> planned = new HashMap<>();
+    private final Map<SlotKey, Long> planned = new HashMap<>();
     /** Servers by disk type, ordered by free slots, most first. */
     private final Map<DiskType, TargetServers> targets = new HashMap<>();
 
-    private record Room(String server, DiskType type) {}
+    private record SlotKey(String server, DiskType type) {}
 
     private RepairPlanner(ClusterView cluster) {
         this.cluster = cluster;
@@ -55,14 +55,14 @@ public final class RepairPlanner {
     }
 
     private Optional<VolumeStep> next(ReplicatedVolume volume) {
-        if (!volume.contradiction().isEmpty()) {
-            return Optional.of(new VolumeStep.Stuck(volume, "has conflicting replicas: " + volume.contradiction()));
+        if (!volume.conflict().isEmpty()) {
+            return Optional.of(new VolumeStep.Stuck(volume, "has conflicting replicas: " + volume.conflict()));
         }
-        int copies = volume.placement().copies();
+        int required = volume.placement().replicaCount();
         // Fast path: most volumes are healthy.
-        if (volume.replicas().size() == copies && PlacementFit.fits(volume.placement(), volume.servers())) return Optional.empty();
+        if (volume.replicas().size() == required && PlacementFit.fits(volume.placement(), volume.servers())) return Optional.empty();
         List<VolumeReplica> kept = replicasToKeep(volume);
-        if (kept.size() < copies) return Optional.of(add(volume, kept));
+        if (kept.size() < required) return Optional.of(add(volume, kept));
         if (kept.size() == volume.replicas().size()) return Optional.empty();
         VolumeReplica surplus = volume.replicas().stream().filter(replica -> !kept.contains(replica)).findFirst().orElseThrow();
         return Optional.of(new VolumeStep.Trim(volume, surplus, kept, "has " + volume.replicas().size() + " replicas (on " + servers(volume.replicas()) + ")"));
@@ -80,59 +80,59 @@ public final class RepairPlanner {
                         // On a tie, remove the replicas on the fullest servers.
                         .thenComparingLong(replica -> -free(replica.server(), replica.diskType()))
                         .thenComparing(replica -> replica.server().id()))
-                .limit(MAX_COPIES)
+                .limit(MAX_REPLICAS)
                 .toList();
         List<VolumeReplica> chosen = List.of();
         // Count down, so that for each size the combination with the best replicas comes first.
         for (int choice = (1 << best.size()) - 1; choice > 0; choice--) {
             int size = Integer.bitCount(choice);
-            if (size <= chosen.size() || size > volume.placement().copies()) continue;
-            List<VolumeReplica> some = new ArrayList<>();
+            if (size <= chosen.size() || size > volume.placement().replicaCount()) continue;
+            List<VolumeReplica> subset = new ArrayList<>();
             for (int i = 0; i < best.size(); i++) {
-                if ((choice >>> (best.size() - 1 - i) & 1) != 0) some.add(best.get(i));
+                if ((choice >>> (best.size() - 1 - i) & 1) != 0) subset.add(best.get(i));
             }
-            if (PlacementFit.fits(volume.placement(), some.stream().map(VolumeReplica::server).toList())) chosen = some;
+            if (PlacementFit.fits(volume.placement(), subset.stream().map(VolumeReplica::server).toList())) chosen = subset;
         }
         return chosen;
     }
 
     private VolumeStep add(ReplicatedVolume volume, List<VolumeReplica> kept) {
-        int copies = volume.placement().copies();
+        int required = volume.placement().replicaCount();
         String reason = kept.size() == volume.replicas().size()
-                ? "has " + kept.size() + " of " + copies + " replicas (on " + servers(kept) + ")"
-                : "has replicas on " + servers(volume.replicas()) + ", but only " + kept.size() + " of " + copies + " are correctly placed";
+                ? "has " + kept.size() + " of " + required + " replicas (on " + servers(kept) + ")"
+                : "has replicas on " + servers(volume.replicas()) + ", but only " + kept.size() + " of " + required + " are correctly placed";
         Optional<VolumeReplica> source = volume.replicas().stream()
                 .filter(replica -> !replica.tiered())
                 .max(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds).thenComparingLong(VolumeReplica::liveFiles));
         if (source.isEmpty()) return new VolumeStep.Stuck(volume, reason + "; its data is in a remote tier and cannot be copied");
         DiskType type = source.get().diskType();
         Set<String> hosts = kept.stream().map(replica -> replica.server().host()).collect(Collectors.toCollection(HashSet::new));
-        TargetServers servers = targets.computeIfAbsent(type, this::byRoom);
+        TargetServers servers = targets.computeIfAbsent(type, this::byFreeSlots);
         List<StorageServer> others = kept.stream().map(VolumeReplica::server).toList();
-        Predicate<StorageServer> hasRoom = server -> free(server, type) > 0 && !volume.isOn(server);
-        Optional<StorageServer> target = servers.best(volume.placement(), others, hasRoom.and(server -> !hosts.contains(server.host())))
-                .or(() -> servers.best(volume.placement(), others, hasRoom));
+        Predicate<StorageServer> hasFreeSlot = server -> free(server, type) > 0 && !volume.isOn(server);
+        Optional<StorageServer> target = servers.best(volume.placement(), others, hasFreeSlot.and(server -> !hosts.contains(server.host())))
+                .or(() -> servers.best(volume.placement(), others, hasFreeSlot));
         if (target.isEmpty()) {
             List<StorageServer> full = servers.all(volume.placement(), others, server -> !volume.isOn(server))
-                    .limit(MAX_NAMED + 1L).toList();
+                    .limit(MAX_LISTED_SERVERS + 1L).toList();
             return new VolumeStep.Stuck(volume, reason + "; " + noTargetReason(full, type));
         }
-        servers.change(target.get(), () -> planned.merge(new Room(target.get().id(), type), 1L, Long::sum));
+        servers.change(target.get(), () -> planned.merge(new SlotKey(target.get().id(), type), 1L, Long::sum));
         return new VolumeStep.Add(volume, source.get(), target.get(), reason);
     }
 
-    private TargetServers byRoom(DiskType type) {
+    private TargetServers byFreeSlots(DiskType type) {
         return new TargetServers(cluster.servers(),
                 Comparator.comparingLong((StorageServer server) -> free(server, type)).reversed().thenComparing(StorageServer::id));
     }
 
     private static String noTargetReason(List<StorageServer> fitting, DiskType type) {
         if (fitting.isEmpty()) return "no other server satisfies the placement; add one or change the replication";
-        return "no free " + type.readable() + " slots on " + fitting.stream().limit(MAX_NAMED).map(StorageServer::id).collect(Collectors.joining(", ")) + (fitting.size() > MAX_NAMED ? " and others" : "") + "; free slots with volume.deleteEmpty, raise -max on those servers (-volume.max for weed server)," + " or add a server";
+        return "no free " + type.readable() + " slots on " + fitting.stream().limit(MAX_LISTED_SERVERS).map(StorageServer::id).collect(Collectors.joining(", ")) + (fitting.size() > MAX_LISTED_SERVERS ? " and others" : "") + "; free slots with volume.deleteEmpty, raise -max on those servers (-volume.max for weed server)," + " or add a server";
     }
 
     private long free(StorageServer server, DiskType type) {
-        return server.slots(type).free() - planned.getOrDefault(new Room(server.id(), type), 0L);
+        return server.slots(type).free() - planned.getOrDefault(new SlotKey(server.id(), type), 0L);
     }
 
     private static String servers(List<VolumeReplica> replicas) {

@@ -57,25 +57,25 @@ final class TargetServers {
      * @param others the servers of the replicas being kept
      * @param isEligible filters the servers
      */
-    Optional<StorageServer> best(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isPossible) {
+    Optional<StorageServer> best(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isEligible) {
         return racks.values().stream()
-                .flatMap(rack -> rack.stream().filter(isPossible).findFirst().stream())
+                .flatMap(rack -> rack.stream().filter(isEligible).findFirst().stream())
                 .sorted(order)
                 .filter(server -> fits(placement, others, server))
                 .findFirst();
     }
 
     /** Returns all valid servers for an additional replica of a volume, rack by rack. */
-    Stream<StorageServer> all(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isPossible) {
+    Stream<StorageServer> all(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isEligible) {
         return racks.values().stream()
-                .filter(rack -> rack.stream().filter(isPossible).findFirst().filter(server -> fits(placement, others, server)).isPresent())
-                .flatMap(rack -> rack.stream().filter(isPossible));
+                .filter(rack -> rack.stream().filter(isEligible).findFirst().filter(server -> fits(placement, others, server)).isPresent())
+                .flatMap(rack -> rack.stream().filter(isEligible));
     }
 
-    private static boolean fits(ReplicaPlacement placement, List<StorageServer> others, StorageServer another) {
+    private static boolean fits(ReplicaPlacement placement, List<StorageServer> others, StorageServer candidate) {
         if (others.isEmpty()) return true;
-        List<StorageServer> then = new ArrayList<>(others);
-        then.add(another);
-        return PlacementFit.fits(placement, then);
+        List<StorageServer> combined = new ArrayList<>(others);
+        combined.add(candidate);
+        return PlacementFit.fits(placement, combined);
     }
 }

@@ -12,7 +12,7 @@ public final class Cancellation {
     /** One or more calls to servers. */
     @FunctionalInterface
     public interface Calls<A> {
-        A make() throws StepFailedException;
+        A run() throws StepFailedException;
     }
 
     /** Cancels in-flight and future calls. */
@@ -32,7 +32,7 @@ public final class Cancellation {
     public <A> A during(Calls<A> calls) throws StepFailedException {
         Context before = context.attach();
         try {
-            return calls.make();
+            return calls.run();
         } finally {
             context.detach(before);
         }

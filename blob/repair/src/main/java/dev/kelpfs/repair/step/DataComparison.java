@@ -2,7 +2,7 @@ package dev.kelpfs.repair.step;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.step.CopyDifferences.Row;
+import dev.kelpfs.repair.step.ReplicaDifferences.Row;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.needle.NeedleChecksum;
@@ -42,13 +42,13 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
         for (int group = 0; group < Math.min(groups.size(), otherGroups.size()) && found.size() < MAX_ROWS; group++) {
             if (groups.get(group).equals(otherGroups.get(group))) continue;
             Map<Long, File> files = files(first, group);
-            files(second, group).forEach((key, there) -> {
-                File here = files.get(key);
-                if (here == null) return;
-                boolean differs = IndexEntry.bodyBytes(here.entry) == IndexEntry.bodyBytes(there.entry)
+            files(second, group).forEach((key, inSecond) -> {
+                File inFirst = files.get(key);
+                if (inFirst == null) return;
+                boolean differs = IndexEntry.bodyBytes(inFirst.entry) == IndexEntry.bodyBytes(inSecond.entry)
                         // Old records store the checksum in a legacy format.
-                        && !NeedleChecksum.matches(here.checksum, there.checksum) && !NeedleChecksum.matches(there.checksum, here.checksum);
-                if (differs) found.add(new Row(key, here.entry, there.entry));
+                        && !NeedleChecksum.matches(inFirst.checksum, inSecond.checksum) && !NeedleChecksum.matches(inSecond.checksum, inFirst.checksum);
+                if (differs) found.add(new Row(key, inFirst.entry, inSecond.entry));
             });
         }
         return found;
@@ -59,7 +59,7 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
         Map<Long, File> files = new HashMap<>();
         try {
             Iterator<ChecksumsResponse> parts = VolumesGrpc.newBlockingStub(servers.channels().to(server))
-                    .withDeadlineAfter(VolumeServers.LONG.toMillis(), TimeUnit.MILLISECONDS).checksums(request);
+                    .withDeadlineAfter(VolumeServers.LONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).checksums(request);
             while (parts.hasNext()) {
                 ChecksumsResponse part = parts.next();
                 for (int i = 0; i < part.getKeysCount(); i++) {

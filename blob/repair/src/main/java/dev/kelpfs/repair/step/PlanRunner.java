@@ -37,7 +37,7 @@ public final class PlanRunner {
          *
          * @param cancellation cancels the step's copy
          */
-        void begun(VolumeStep step, Cancellation cancellation);
+        void started(VolumeStep step, Cancellation cancellation);
 
         /**
          * Reports a step's progress.
@@ -68,8 +68,8 @@ public final class PlanRunner {
      * @return the outcomes, in step order
      * @throws InterruptedException if this thread is interrupted, in which case in-flight calls are cancelled
      */
-    public List<Outcome> run(List<? extends VolumeStep> steps, BooleanSupplier mayGoOn, Observer observer) throws InterruptedException {
-        return run(steps, _ -> true, mayGoOn, observer);
+    public List<Outcome> run(List<? extends VolumeStep> steps, BooleanSupplier mayContinue, Observer observer) throws InterruptedException {
+        return run(steps, _ -> true, mayContinue, observer);
     }
 
     /**
@@ -78,11 +78,11 @@ public final class PlanRunner {
      * @param mayStart checked before each step; steps for which it returns false are omitted from the outcomes
      */
     public List<Outcome> run(
-            List<? extends VolumeStep> steps, Predicate<VolumeStep> mayBegin, BooleanSupplier mayGoOn, Observer observer)
+            List<? extends VolumeStep> steps, Predicate<VolumeStep> mayStart, BooleanSupplier mayContinue, Observer observer)
             throws InterruptedException {
-        Semaphore atOnce = new Semaphore(limits.steps());
+        Semaphore permits = new Semaphore(limits.steps());
         Map<String, Semaphore> targets = new ConcurrentHashMap<>();
-        Map<String, String> silent = new ConcurrentHashMap<>();
+        Map<String, String> unreachable = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Optional<Outcome>>> running = new ArrayList<>();
             for (VolumeStep step : steps) {
@@ -92,11 +92,11 @@ public final class PlanRunner {
                             .orElseGet(() -> new Semaphore(1));
                     target.acquire();
                     try {
-                        atOnce.acquire();
+                        permits.acquire();
                         try {
-                            return mayBegin.test(step) ? Optional.of(run(step, mayGoOn, observer, silent)) : Optional.<Outcome>empty();
+                            return mayStart.test(step) ? Optional.of(run(step, mayContinue, observer, unreachable)) : Optional.<Outcome>empty();
                         } finally {
-                            atOnce.release();
+                            permits.release();
                         }
                     } finally {
                         target.release();
@@ -141,21 +141,21 @@ public final class PlanRunner {
      *
      * @param unreachable the first failure for each server pair in which a server did not respond, keyed by their ids
      */
-    private Outcome run(VolumeStep step, BooleanSupplier mayGoOn, Observer observer, Map<String, String> silent) {
+    private Outcome run(VolumeStep step, BooleanSupplier mayContinue, Observer observer, Map<String, String> unreachable) {
         Outcome outcome;
-        String failure = silent.get(servers(step));
-        if (!mayGoOn.getAsBoolean()) {
+        String failure = unreachable.get(servers(step));
+        if (!mayContinue.getAsBoolean()) {
             outcome = new Outcome(step, false, "not started: admin lock or leadership lost");
         } else if (failure != null) {
             outcome = new Outcome(step, false, "skipped volume " + step.volume().id() + " after an earlier failure: " + failure);
         } else {
             Cancellation cancellation = new Cancellation();
-            observer.begun(step, cancellation);
+            observer.started(step, cancellation);
             try {
-                outcome = new Outcome(step, true, runner.run(step, mayGoOn, bytes -> observer.progress(step, bytes), cancellation));
+                outcome = new Outcome(step, true, runner.run(step, mayContinue, bytes -> observer.progress(step, bytes), cancellation));
             } catch (StepFailedException failed) {
                 LOG.debug("{}", step.describe(), failed);
-                if (failed.isUnreachable()) silent.putIfAbsent(servers(step), String.valueOf(failed.getMessage()));
+                if (failed.isUnreachable()) unreachable.putIfAbsent(servers(step), String.valueOf(failed.getMessage()));
                 outcome = new Outcome(step, false, String.valueOf(failed.getMessage()));
             }
         }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.step.CopyDifferences.Row;
+import dev.kelpfs.repair.step.ReplicaDifferences.Row;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.wire.kelp.RecordChange;
@@ -32,13 +32,13 @@ record RecordChanges(
         int bodyBytes = IndexEntry.bodyBytes(row.first());
         ReadNeedleBlobRequest read = ReadNeedleBlobRequest.newBuilder()
                 .setVolumeId(volume.bits()).setOffset(IndexEntry.offset(row.first())).setSize(bodyBytes).build();
-        ByteString record = servers.ask("send file " + name(row), first, VolumeServers.FILE, stub -> stub.readNeedleBlob(read))
+        ByteString record = servers.invoke("send file " + name(row), first, VolumeServers.FILE_TIMEOUT, stub -> stub.readNeedleBlob(read))
                 .getNeedleBlob();
         RecordChange change = change(row, secondRevision, row.second()).setRecord(record).setBodyBytes(bodyBytes).build();
-        if (isDone("store", row, second, change)) return;
+        if (tryChange("store", row, second, change)) return;
         WriteNeedleBlobRequest write = WriteNeedleBlobRequest.newBuilder()
                 .setVolumeId(volume.bits()).setNeedleId(row.keyBits()).setSize(bodyBytes).setNeedleBlob(record).build();
-        servers.ask("store file " + name(row), second, VolumeServers.FILE, stub -> stub.writeNeedleBlob(write));
+        servers.invoke("store file " + name(row), second, VolumeServers.FILE_TIMEOUT, stub -> stub.writeNeedleBlob(write));
     }
 
     void deleteInFirst(Row row) throws StepFailedException {
@@ -50,9 +50,9 @@ record RecordChanges(
     }
 
     private void delete(Row row, ServerAddress server, RecordChange change) throws StepFailedException {
-        if (isDone("delete", row, server, change)) return;
+        if (tryChange("delete", row, server, change)) return;
         BatchDeleteRequest request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true).addFileIds(name(row) + "00000000").build();
-        for (DeleteResult result : servers.ask("delete file " + name(row), server, VolumeServers.FILE, stub -> stub.batchDelete(request))
+        for (DeleteResult result : servers.invoke("delete file " + name(row), server, VolumeServers.FILE_TIMEOUT, stub -> stub.batchDelete(request))
                 .getResultsList()) {
             if (result.getError().isEmpty()) continue;
             throw new StepFailedException(server + " failed to delete " + name(row) + ": " + result.getError());
@@ -69,10 +69,10 @@ record RecordChanges(
      *
      * @return false if the server does not support the call
      */
-    private boolean isDone(String what, Row row, ServerAddress server, RecordChange change) throws StepFailedException {
+    private boolean tryChange(String what, Row row, ServerAddress server, RecordChange change) throws StepFailedException {
         try {
             VolumesGrpc.newBlockingStub(servers.channels().to(server))
-                    .withDeadlineAfter(VolumeServers.FILE.toMillis(), TimeUnit.MILLISECONDS).changeRecord(change);
+                    .withDeadlineAfter(VolumeServers.FILE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).changeRecord(change);
             return true;
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return false;

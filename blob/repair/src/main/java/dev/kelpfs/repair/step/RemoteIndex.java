@@ -41,16 +41,16 @@ final class RemoteIndex implements AutoCloseable {
 
     static RemoteIndex fetch(VolumeServers servers, VolumeId volume, ServerAddress server, RandomGenerator random)
             throws StepFailedException {
-        ReadVolumeFileStatusRequest question = ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        ReadVolumeFileStatusResponse status = servers.ask("report the file status of volume " + volume, server, VolumeServers.SHORT,
-                stub -> stub.readVolumeFileStatus(question));
+        ReadVolumeFileStatusRequest statusRequest = ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
+        ReadVolumeFileStatusResponse status = servers.invoke("report the file status of volume " + volume, server, VolumeServers.SHORT_TIMEOUT,
+                stub -> stub.readVolumeFileStatus(statusRequest));
         CopyFileRequest request = CopyFileRequest.newBuilder()
                 .setVolumeId(volume.bits()).setExt(".idx").setCollection(status.getCollection())
                 .setCompactionRevision(status.getCompactionRevision()).setStopOffset(status.getIdxFileSize()).build();
         NeedleIndex index = new NeedleIndex(random.nextLong());
         boolean complete = false;
         try {
-            long bytes = servers.ask("send the index of volume " + volume, server, VolumeServers.LONG,
+            long bytes = servers.invoke("send the index of volume " + volume, server, VolumeServers.LONG_TIMEOUT,
                     stub -> read(stub.copyFile(request), index));
             if (bytes != status.getIdxFileSize()) {
                 throw new StepFailedException(server + " sent only " + bytes + " of " + status.getIdxFileSize() + " index bytes for volume " + volume);
@@ -71,7 +71,7 @@ final class RemoteIndex implements AutoCloseable {
         NeedleIndex index = new NeedleIndex(random.nextLong());
         boolean complete = false;
         try {
-            servers.ask("send the shard index of volume " + volume.id(), holder, VolumeServers.LONG,
+            servers.invoke("send the shard index of volume " + volume.id(), holder, VolumeServers.LONG_TIMEOUT,
                     stub -> read(stub.copyFile(shardFile(volume, ".ecx")), index));
             for (long key : deletedInShards(servers, volume, holder)) {
                 long entry = index.find(key);
@@ -87,13 +87,13 @@ final class RemoteIndex implements AutoCloseable {
     /** Returns the keys deleted from an erasure-coded volume since it was encoded, according to one of its servers. */
     static List<Long> deletedInShards(VolumeServers servers, VolumeName volume, ServerAddress holder) throws StepFailedException {
         List<Long> keys = new ArrayList<>();
-        servers.ask("send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG, stub -> {
+        servers.invoke("send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG_TIMEOUT, stub -> {
             ByteString rest = ByteString.EMPTY;
             for (Iterator<CopyFileResponse> pieces = stub.copyFile(shardFile(volume, ".ecj")); pieces.hasNext(); ) {
-                ByteString known = rest.concat(pieces.next().getFileContent());
-                ByteBuffer rows = known.asReadOnlyByteBuffer();
+                ByteString buffered = rest.concat(pieces.next().getFileContent());
+                ByteBuffer rows = buffered.asReadOnlyByteBuffer();
                 while (rows.remaining() >= Long.BYTES) keys.add(rows.getLong());
-                rest = known.substring(known.size() - rows.remaining());
+                rest = buffered.substring(buffered.size() - rows.remaining());
             }
             return keys;
         });
@@ -113,11 +113,11 @@ final class RemoteIndex implements AutoCloseable {
         while (pieces.hasNext()) {
             ByteString piece = pieces.next().getFileContent();
             bytes += piece.size();
-            ByteString known = rest.concat(piece);
-            ByteBuffer rows = known.asReadOnlyByteBuffer();
-            int whole = known.size() / IndexRow.BYTES * IndexRow.BYTES;
+            ByteString buffered = rest.concat(piece);
+            ByteBuffer rows = buffered.asReadOnlyByteBuffer();
+            int whole = buffered.size() / IndexRow.BYTES * IndexRow.BYTES;
             for (int at = 0; at < whole; at += IndexRow.BYTES) index.apply(IndexRow.keyBits(rows, at), IndexRow.entry(rows, at));
-            rest = known.substring(whole);
+            rest = buffered.substring(whole);
         }
         return bytes;
     }
@@ -142,7 +142,7 @@ final class RemoteIndex implements AutoCloseable {
         CopyFileRequest request = CopyFileRequest.newBuilder()
                 .setVolumeId(volume.bits()).setExt(Tombstones.SUFFIX).setCollection(status.getCollection())
                 .setCompactionRevision(revision).setStopOffset(Long.MAX_VALUE).setIgnoreSourceFileNotFound(true).build();
-        ByteString content = servers.ask("send the tombstones of volume " + volume, server, VolumeServers.LONG, stub -> {
+        ByteString content = servers.invoke("send the tombstones of volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> {
             ByteString all = ByteString.EMPTY;
             for (Iterator<CopyFileResponse> pieces = stub.copyFile(request); pieces.hasNext(); ) {
                 all = all.concat(pieces.next().getFileContent());

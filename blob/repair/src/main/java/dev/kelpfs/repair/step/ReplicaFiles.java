@@ -4,7 +4,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.step.CopyDifferences.Row;
+import dev.kelpfs.repair.step.ReplicaDifferences.Row;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.wire.volume.BatchDeleteRequest;
@@ -80,7 +80,7 @@ public final class ReplicaFiles {
     long storedNanos(VolumeId volume, long keyBits, long entry, ServerAddress server) throws StepFailedException {
         ReadNeedleMetaRequest request = ReadNeedleMetaRequest.newBuilder().setVolumeId(volume.bits()).setNeedleId(keyBits)
                 .setOffset(IndexEntry.offset(entry)).setSize(IndexEntry.bodyBytes(entry)).build();
-        return servers.ask("report the timestamp of file " + volume + "," + new NeedleKey(keyBits), server, VolumeServers.FILE,
+        return servers.invoke("report the timestamp of file " + volume + "," + new NeedleKey(keyBits), server, VolumeServers.FILE_TIMEOUT,
                 stub -> stub.readNeedleMeta(request)).getAppendAtNs();
     }
 
@@ -103,7 +103,7 @@ public final class ReplicaFiles {
             BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true);
             keys.subList(from, Math.min(keys.size(), from + MAX_KEYS_PER_DELETE))
                     .forEach(key -> request.addFileIds(volume + "," + key + "00000000"));
-            List<DeleteResult> results = servers.ask("delete files from volume " + volume, server, VolumeServers.LONG,
+            List<DeleteResult> results = servers.invoke("delete files from volume " + volume, server, VolumeServers.LONG_TIMEOUT,
                     stub -> stub.batchDelete(request.build())).getResultsList();
             for (DeleteResult result : results) {
                 if (result.getError().isEmpty()) continue;

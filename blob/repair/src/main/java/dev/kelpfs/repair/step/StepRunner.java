@@ -26,12 +26,12 @@ import java.util.random.RandomGenerator;
 /** Runs individual steps of a plan. Thread-safe; steps for different volumes may run concurrently. */
 public final class StepRunner {
     /** Maximum number of comparisons, since in-sync replicas can appear to differ during a write. */
-    private static final int COMPARISONS = 5;
+    private static final int MAX_COMPARISONS = 5;
     private static final int IDLE_SECONDS = 1;
 
     private final VolumeServers servers;
     private final VolumeDigests digests;
-    private final CopyReconciler reconciler;
+    private final ReplicaReconciler reconciler;
     private final LongSupplier bytesPerSecond;
 
     /**
@@ -48,7 +48,7 @@ public final class StepRunner {
     public StepRunner(RpcChannels channels, RandomGenerator random, LongSupplier bytesPerSecond) {
         this.servers = new VolumeServers(channels);
         this.digests = new VolumeDigests(channels, random);
-        this.reconciler = new CopyReconciler(channels, random);
+        this.reconciler = new ReplicaReconciler(channels, random);
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -61,8 +61,8 @@ public final class StepRunner {
      * @return a human-readable result
      * @throws StepFailedException on failure; existing replicas are kept
      */
-    public String run(VolumeStep step, BooleanSupplier mayGoOn, LongConsumer progress) throws StepFailedException {
-        return run(step, mayGoOn, progress, new Cancellation());
+    public String run(VolumeStep step, BooleanSupplier mayContinue, LongConsumer progress) throws StepFailedException {
+        return run(step, mayContinue, progress, new Cancellation());
     }
 
     /**
@@ -70,11 +70,11 @@ public final class StepRunner {
      *
      * @param cancellation cancels the copy, which fails the step unless the copy had already completed
      */
-    String run(VolumeStep step, BooleanSupplier mayGoOn, LongConsumer progress, Cancellation cancellation) throws StepFailedException {
+    String run(VolumeStep step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation) throws StepFailedException {
         return switch (step) {
             case VolumeStep.Add add -> add(add, progress, cancellation);
-            case VolumeStep.Move move -> move(move, mayGoOn, progress, cancellation);
-            case VolumeStep.Trim trim -> trim(trim, mayGoOn);
+            case VolumeStep.Move move -> move(move, mayContinue, progress, cancellation);
+            case VolumeStep.Trim trim -> trim(trim, mayContinue);
             case VolumeStep.Stuck stuck -> throw new StepFailedException(stuck.describe());
         };
     }
@@ -90,42 +90,42 @@ public final class StepRunner {
      * Moves a replica. It is read-only during the move, so that the new replica misses no writes. If this process
      * crashes, both remain, and {@code volume.fix.replication} removes the read-only one.
      */
-    private String move(VolumeStep.Move step, BooleanSupplier mayGoOn, LongConsumer progress, Cancellation cancellation)
+    private String move(VolumeStep.Move step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
             throws StepFailedException {
         VolumeId volume = step.volume().id();
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
-        VolumeStatusRequest question = VolumeStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        boolean writable = !servers.ask("report the status of volume " + volume, source, VolumeServers.SHORT,
-                stub -> stub.volumeStatus(question)).getIsReadOnly();
+        VolumeStatusRequest statusRequest = VolumeStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
+        boolean writable = !servers.invoke("report the status of volume " + volume, source, VolumeServers.SHORT_TIMEOUT,
+                stub -> stub.volumeStatus(statusRequest)).getIsReadOnly();
         if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
         VolumeMarkReadonlyRequest freeze = VolumeMarkReadonlyRequest.newBuilder().setVolumeId(volume.bits()).build();
         if (writable) {
-            servers.ask("mark volume " + volume + " read-only", source, VolumeServers.SHORT, stub -> stub.volumeMarkReadonly(freeze));
+            servers.invoke("mark volume " + volume + " read-only", source, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkReadonly(freeze));
         }
         VolumeDigest digest;
         try {
             digest = copy(volume, step.source(), target, progress, cancellation);
         } catch (StepFailedException failed) {
-            undo(volume, source, target, writable, mayGoOn, failed);
+            rollBack(volume, source, target, writable, mayContinue, failed);
             throw failed;
         }
-        requireLock(mayGoOn, volume, source);
+        requireLock(mayContinue, volume, source);
         delete(volume, source);
         return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
     }
 
     /** Rolls back a move: deletes the replica on the target and makes the source writable again. */
-    private void undo(VolumeId volume, ServerAddress source, ServerAddress target, boolean writable, BooleanSupplier mayGoOn,
+    private void rollBack(VolumeId volume, ServerAddress source, ServerAddress target, boolean writable, BooleanSupplier mayContinue,
             StepFailedException cause) {
         try {
-            requireLock(mayGoOn, volume, target);
+            requireLock(mayContinue, volume, target);
             if (isOn(volume, target)) delete(volume, target);
             VolumeMarkWritableRequest thaw = VolumeMarkWritableRequest.newBuilder().setVolumeId(volume.bits()).build();
             if (!writable) return;
-            servers.ask("mark volume " + volume + " writable", source, VolumeServers.SHORT, stub -> stub.volumeMarkWritable(thaw));
-        } catch (StepFailedException left) {
-            cause.addSuppressed(left);
+            servers.invoke("mark volume " + volume + " writable", source, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkWritable(thaw));
+        } catch (StepFailedException rollbackFailure) {
+            cause.addSuppressed(rollbackFailure);
         }
     }
 
@@ -140,14 +140,14 @@ public final class StepRunner {
                 .setIoBytePerSecond(bytesPerSecond.getAsLong())
                 .build();
         try {
-            long lastAppend = cancellation.during(() -> servers.ask(
-                    "copy volume " + volume + " from " + source, target, VolumeServers.LONG,
+            long lastAppend = cancellation.during(() -> servers.invoke(
+                    "copy volume " + volume + " from " + source, target, VolumeServers.LONG_TIMEOUT,
                     stub -> receive(stub.volumeCopy(request), progress)));
             return catchUp(volume, source, target, lastAppend);
         } catch (StepFailedException failed) {
             if (!cancellation.isCancelled() || !isOn(volume, target)) throw failed;
             // The copy completed before it could be cancelled, and may be missing later writes.
-            CopyReconciler.Result result = reconciler.reconcile(volume, List.of(source, target), CopyReconciler.Mode.RECONCILE);
+            ReplicaReconciler.Result result = reconciler.reconcile(volume, List.of(source, target), ReplicaReconciler.Mode.RECONCILE);
             if (!result.equal()) throw new StepFailedException(result.text());
             return digests.of(volume, target);
         }
@@ -158,10 +158,10 @@ public final class StepRunner {
      *
      * @return the append time of the last record copied
      */
-    private static long receive(Iterator<VolumeCopyResponse> news, LongConsumer progress) {
+    private static long receive(Iterator<VolumeCopyResponse> responses, LongConsumer progress) {
         long last = 0;
-        while (news.hasNext()) {
-            VolumeCopyResponse message = news.next();
+        while (responses.hasNext()) {
+            VolumeCopyResponse message = responses.next();
             last = Math.max(last, message.getLastAppendAtNs());
             if (message.getProcessedBytes() > 0) progress.accept(message.getProcessedBytes());
         }
@@ -178,45 +178,45 @@ public final class StepRunner {
             // Data files are append-only, so equal sizes prove that nothing has changed since the copy, not even a
             // same-length overwrite.
             boolean complete = comparison > 0 || datBytes(volume, source) == datBytes(volume, target);
-            VolumeDigest there = digests.of(volume, source);
-            VolumeDigest here = digests.of(volume, target);
-            if (complete && VolumeDigest.areEqual(List.of(there, here))) return here;
-            if (comparison == COMPARISONS) {
-                throw new StepFailedException("volume " + volume + " was copied but its replicas differ: " + source + " has " + there + ", " + target + " has " + here + "; run volume.check.disk to reconcile them");
+            VolumeDigest sourceDigest = digests.of(volume, source);
+            VolumeDigest targetDigest = digests.of(volume, target);
+            if (complete && VolumeDigest.areEqual(List.of(sourceDigest, targetDigest))) return targetDigest;
+            if (comparison == MAX_COMPARISONS) {
+                throw new StepFailedException("volume " + volume + " was copied but its replicas differ: " + source + " has " + sourceDigest + ", " + target + " has " + targetDigest + "; run volume.check.disk to reconcile them");
             }
-            servers.ask("tail volume " + volume + " on " + source, target, VolumeServers.LONG, stub -> stub.volumeTailReceiver(request));
+            servers.invoke("tail volume " + volume + " on " + source, target, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeTailReceiver(request));
         }
     }
 
     private long datBytes(VolumeId volume, ServerAddress server) throws StepFailedException {
         VolumeSyncStatusRequest request = VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        return servers.ask("report the status of volume " + volume, server, VolumeServers.SHORT, stub -> stub.volumeSyncStatus(request))
+        return servers.invoke("report the status of volume " + volume, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeSyncStatus(request))
                 .getTailOffset();
     }
 
-    private String trim(VolumeStep.Trim step, BooleanSupplier mayGoOn) throws StepFailedException {
+    private String trim(VolumeStep.Trim step, BooleanSupplier mayContinue) throws StepFailedException {
         VolumeId volume = step.volume().id();
         ServerAddress surplus = step.surplus().server().address();
         for (VolumeReplica kept : step.kept()) {
             ServerAddress other = kept.server().address();
-            if (VolumeDigest.areEqual(digests.ofCopies(volume, List.of(surplus, other)))) continue;
+            if (VolumeDigest.areEqual(digests.ofReplicas(volume, List.of(surplus, other)))) continue;
             // A server that was killed may have stored a file that never reached the others.
-            reconciler.addLacking(volume, surplus, other);
+            reconciler.copyMissingFiles(volume, surplus, other);
             compare(volume, surplus, other);
         }
-        requireLock(mayGoOn, volume, surplus);
+        requireLock(mayContinue, volume, surplus);
         delete(volume, surplus);
         return "removed volume " + volume + " from " + surplus + "; " + step.kept().size() + " replicas remain";
     }
 
-    private static void requireLock(BooleanSupplier mayGoOn, VolumeId volume, ServerAddress server) throws StepFailedException {
-        if (mayGoOn.getAsBoolean()) return;
+    private static void requireLock(BooleanSupplier mayContinue, VolumeId volume, ServerAddress server) throws StepFailedException {
+        if (mayContinue.getAsBoolean()) return;
         throw new StepFailedException("admin lock lost; volume " + volume + " was not deleted from " + server + ". Run the command again");
     }
 
     private void delete(VolumeId volume, ServerAddress server) throws StepFailedException {
         VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId(volume.bits()).setKeepRemoteData(true).build();
-        servers.ask("delete volume " + volume, server, VolumeServers.LONG, stub -> stub.volumeDelete(request));
+        servers.invoke("delete volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeDelete(request));
     }
 
     /**
@@ -225,18 +225,18 @@ public final class StepRunner {
      * @throws StepFailedException if it has a file that the kept replica has neither stored nor deleted
      */
     private void compare(VolumeId volume, ServerAddress surplus, ServerAddress kept) throws StepFailedException {
-        CopyReconciler.Lacking lacking = reconciler.lacking(volume, surplus, kept);
-        if (lacking.count() == 0) return;
-        throw new StepFailedException("not removing volume " + volume + " from " + surplus + ": " + lacking.count() + " of its files are missing on " + kept + (lacking.files().isEmpty() ? "" : " (for example key " + new NeedleKey(lacking.files().getFirst().keyBits()) + ")") + "; run volume.check.disk to reconcile the replicas");
+        ReplicaReconciler.MissingFiles missing = reconciler.missingFiles(volume, surplus, kept);
+        if (missing.count() == 0) return;
+        throw new StepFailedException("not removing volume " + volume + " from " + surplus + ": " + missing.count() + " of its files are missing on " + kept + (missing.files().isEmpty() ? "" : " (for example key " + new NeedleKey(missing.files().getFirst().keyBits()) + ")") + "; run volume.check.disk to reconcile the replicas");
     }
 
     private boolean isOn(VolumeId volume, ServerAddress server) throws StepFailedException {
         try {
             digests.of(volume, server);
             return true;
-        } catch (StepFailedException refused) {
-            if (ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND) return false;
-            throw refused;
+        } catch (StepFailedException failure) {
+            if (ErrorCode.of(failure) == ErrorCode.VOLUME_NOT_FOUND) return false;
+            throw failure;
         }
     }
 }

@@ -46,7 +46,7 @@ public final class VolumeDigests {
             servers.requireResponse(server);
             Map<VolumeId, VolumeDigest> all = new HashMap<>();
             VolumesGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(VolumeServers.SHORT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(VolumeServers.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .digests(VolumeDigestsRequest.getDefaultInstance()).getVolumesList()
                     .forEach(found -> all.put(new VolumeId(found.getVolumeId()), digest(found)));
             return Optional.of(all);
@@ -72,13 +72,13 @@ public final class VolumeDigests {
      * Returns the digests of several replicas. If they otherwise match, data hashes are fetched as well, which may
      * require a server to read the checksums of all files. SeaweedFS servers have no data hashes.
      */
-    List<VolumeDigest> ofCopies(VolumeId volume, List<ServerAddress> copies) throws StepFailedException {
+    List<VolumeDigest> ofReplicas(VolumeId volume, List<ServerAddress> replicas) throws StepFailedException {
         List<VolumeDigest> found = new ArrayList<>();
-        for (ServerAddress copy : copies) found.add(of(volume, copy));
+        for (ServerAddress replica : replicas) found.add(of(volume, replica));
         if (!VolumeDigest.areEqual(found)) return found;
         for (int i = 0; i < found.size(); i++) {
             if (found.get(i).dataHash().isPresent()) continue;
-            Optional<VolumeDigestMessage> complete = message(volume, copies.get(i), true);
+            Optional<VolumeDigestMessage> complete = message(volume, replicas.get(i), true);
             if (complete.isPresent()) found.set(i, digest(complete.get()));
         }
         return found;
@@ -95,7 +95,7 @@ public final class VolumeDigests {
         try {
             servers.requireResponse(server);
             List<VolumeDigestMessage> found = VolumesGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter((requireDataHash ? VolumeServers.LONG : VolumeServers.SHORT).toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter((requireDataHash ? VolumeServers.LONG_TIMEOUT : VolumeServers.SHORT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
                     .digests(request).getVolumesList();
             if (found.isEmpty()) {
                 throw new StepFailedException(

@@ -15,12 +15,12 @@ import java.util.function.Function;
 /** Client for volume server RPCs. Thread-safe; every call blocks, but never past its deadline. */
 public record VolumeServers(RpcChannels channels) {
     /** Deadline for simple queries. */
-    public static final Duration SHORT = Duration.ofSeconds(30);
+    public static final Duration SHORT_TIMEOUT = Duration.ofSeconds(30);
     /** Deadline for per-file calls, of which there may be millions. The server has just responded to other calls. */
-    static final Duration FILE = Duration.ofSeconds(20);
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    static final Duration FILE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
     /** Deadline for calls that transfer volume data. */
-    public static final Duration LONG = Duration.ofHours(24);
+    public static final Duration LONG_TIMEOUT = Duration.ofHours(24);
 
     /**
      * Calls one server. Except for per-file calls, first checks that the server is responsive.
@@ -28,12 +28,12 @@ public record VolumeServers(RpcChannels channels) {
      * @param what the operation, for the error message, such as {@code copy volume 3}
      * @throws StepFailedException if the server rejects the call or does not respond in time
      */
-    public <A> A ask(String what, ServerAddress server, Duration longest, Function<VolumeServerBlockingStub, A> call)
+    public <A> A invoke(String what, ServerAddress server, Duration timeout, Function<VolumeServerBlockingStub, A> call)
             throws StepFailedException {
         try {
-            if (longest.compareTo(FILE) > 0) requireResponse(server);
+            if (timeout.compareTo(FILE_TIMEOUT) > 0) requireResponse(server);
             return call.apply(VolumeServerGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS));
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException failed) {
             throw new StepFailedException(server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
@@ -47,10 +47,10 @@ public record VolumeServers(RpcChannels channels) {
     public void requireResponse(ServerAddress server) {
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance());
-        } catch (StatusRuntimeException refused) {
-            if (refused.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw refused;
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failure;
         }
     }
 }

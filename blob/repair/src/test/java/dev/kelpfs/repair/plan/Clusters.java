@@ -34,12 +34,12 @@ final class Clusters {
     }
 
     /** Creates a replica with the given file count and modification time in seconds. */
-    static VolumeReplica copy(StorageServer server, long files, long modified) {
+    static VolumeReplica replica(StorageServer server, long files, long modified) {
         return new VolumeReplica(server, DiskType.HDD, files * 100, files, 0, false, 0, modified, false);
     }
 
-    static ReplicatedVolume volume(int id, String placement, VolumeReplica... copies) {
+    static ReplicatedVolume volume(int id, String placement, VolumeReplica... replicas) {
         return new ReplicatedVolume(
-                new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.parse(placement), Ttl.NONE, List.of(copies), "");
+                new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.parse(placement), Ttl.NONE, List.of(replicas), "");
     }
 }

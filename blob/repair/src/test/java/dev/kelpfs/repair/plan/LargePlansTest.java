@@ -25,7 +25,7 @@ class LargePlansTest {
     private static final int VOLUMES = Integer.getInteger("kelp.volumes", 20_000);
     private static final int SERVERS = 1_000;
     private static final int RACKS = 10;
-    private static final int FIRST_OF_THREE_COPIES = VOLUMES * 9 / 10;
+    private static final int FIRST_THREE_REPLICA_VOLUME = VOLUMES * 9 / 10;
 
     private final Ticker ticker = Ticker.system();
 
@@ -38,9 +38,9 @@ class LargePlansTest {
     private static ClusterView cluster(List<StorageServer> servers, int used) {
         List<ReplicatedVolume> volumes = new ArrayList<>();
         for (int id = 1; id <= VOLUMES; id++) {
-            int copies = id < FIRST_OF_THREE_COPIES ? 2 : 3;
+            int copies = id < FIRST_THREE_REPLICA_VOLUME ? 2 : 3;
             VolumeReplica[] replicas = new VolumeReplica[copies];
-            for (int copy = 0; copy < copies; copy++) replicas[copy] = Clusters.copy(servers.get((id * 7 + copy) % used), 1, 1);
+            for (int copy = 0; copy < copies; copy++) replicas[copy] = Clusters.replica(servers.get((id * 7 + copy) % used), 1, 1);
             volumes.add(Clusters.volume(id, copies == 2 ? "010" : "020", replicas));
         }
         return new ClusterView(servers, volumes);
@@ -48,13 +48,13 @@ class LargePlansTest {
 
     private <T> T timed(String what, Supplier<T> plan) {
         long startNanos = ticker.nanos();
-        T made = plan.get();
+        T result = plan.get();
         System.out.println(what + " of " + VOLUMES + " volumes: " + ticker.since(startNanos).toMillis() + " ms");
-        return made;
+        return result;
     }
 
     @Test
-    void theVolumesOfALostRackAreCopiedLastCopiesFirst() {
+    void repairsLostRackWithFewestReplicasFirst() {
         ClusterView whole = cluster(servers(), SERVERS);
         List<StorageServer> left = whole.servers().stream().filter(server -> !server.rack().equals("r0")).toList();
         List<ReplicatedVolume> volumes = whole.volumes().stream().map(volume -> new ReplicatedVolume(
@@ -63,7 +63,7 @@ class LargePlansTest {
 
         List<VolumeStep> plan = timed("repair", () -> RepairPlanner.plan(new ClusterView(left, volumes), _ -> true));
 
-        assertThat(plan).hasSize((int) volumes.stream().filter(volume -> volume.replicas().size() < volume.placement().copies()).count());
+        assertThat(plan).hasSize((int) volumes.stream().filter(volume -> volume.replicas().size() < volume.placement().replicaCount()).count());
         Map<String, Integer> added = new HashMap<>();
         int copiesBefore = 0;
         for (VolumeStep step : plan) {
@@ -75,8 +75,8 @@ class LargePlansTest {
             copiesBefore = step.volume().replicas().size();
             added.merge(target.id(), 1, Integer::sum);
         }
-        int most = added.values().stream().mapToInt(Integer::intValue).max().orElseThrow();
-        assertThat(most).as("the work is spread across all servers").isLessThan(plan.size() / left.size() * 2 + 2);
+        int max = added.values().stream().mapToInt(Integer::intValue).max().orElseThrow();
+        assertThat(max).as("the work is spread across all servers").isLessThan(plan.size() / left.size() * 2 + 2);
     }
 
     @Test
@@ -97,20 +97,20 @@ class LargePlansTest {
             volumes.merge(move.source().server().id(), -1, Integer::sum);
             volumes.merge(move.target().id(), 1, Integer::sum);
         }
-        int least = servers.stream().mapToInt(server -> volumes.getOrDefault(server.id(), 0)).min().orElseThrow();
-        int most = servers.stream().mapToInt(server -> volumes.getOrDefault(server.id(), 0)).max().orElseThrow();
-        assertThat(most - least).isLessThanOrEqualTo(2);
+        int min = servers.stream().mapToInt(server -> volumes.getOrDefault(server.id(), 0)).min().orElseThrow();
+        int max = servers.stream().mapToInt(server -> volumes.getOrDefault(server.id(), 0)).max().orElseThrow();
+        assertThat(max - min).isLessThanOrEqualTo(2);
     }
 
     @Test
-    void aServerIsEmptiedOntoAllOthers() {
+    void evacuatesServerToAllOthers() {
         ClusterView cluster = cluster(servers(), SERVERS);
         StorageServer leaving = cluster.servers().getFirst();
-        List<VolumeId> there = cluster.volumes().stream().filter(volume -> volume.isOn(leaving)).map(ReplicatedVolume::id).toList();
+        List<VolumeId> hosted = cluster.volumes().stream().filter(volume -> volume.isOn(leaving)).map(ReplicatedVolume::id).toList();
 
         List<VolumeStep> plan = timed("evacuation", () -> MovePlanner.evacuate(cluster, leaving, _ -> true));
 
-        assertThat(plan).extracting(step -> step.volume().id()).containsExactlyElementsOf(there);
+        assertThat(plan).extracting(step -> step.volume().id()).containsExactlyElementsOf(hosted);
         assertThat(plan).allSatisfy(step -> assertThat(step).isInstanceOf(VolumeStep.Move.class));
     }
 }

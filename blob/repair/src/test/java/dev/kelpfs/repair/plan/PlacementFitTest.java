@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PlacementFitTest {
     @Test
-    void copiesOfOneRackAreOnDifferentServers() {
+    void sameRackReplicasUseDistinctServers() {
         assertThat(fits("001", "1.1.a", "1.1.b")).isTrue();
         assertThat(fits("001", "1.1.a", "1.1.a")).isFalse();
         assertThat(fits("001", "1.1.a", "1.2.b")).isFalse();
@@ -15,7 +15,7 @@ class PlacementFitTest {
     }
 
     @Test
-    void copiesOfOtherRacksAreAloneThere() {
+    void otherRacksHoldOneReplicaEach() {
         assertThat(fits("010", "1.1.a", "1.2.b")).isTrue();
         assertThat(fits("010", "1.1.a", "1.1.b")).isFalse();
         assertThat(fits("020", "1.1.a", "1.2.b", "1.3.c")).isTrue();
@@ -26,7 +26,7 @@ class PlacementFitTest {
     }
 
     @Test
-    void copiesOfOtherDataCentersAreAloneThere() {
+    void otherDataCentersHoldOneReplicaEach() {
         assertThat(fits("100", "1.1.a", "2.1.b")).isTrue();
         assertThat(fits("100", "1.1.a", "1.2.b")).isFalse();
         assertThat(fits("200", "1.1.a", "2.1.b", "3.1.c")).isTrue();
@@ -38,7 +38,7 @@ class PlacementFitTest {
     }
 
     @Test
-    void placementsThatCanBeCompletedFit() {
+    void partialPlacementsFit() {
         assertThat(fits("000")).isTrue();
         assertThat(fits("110", "1.1.a")).isTrue();
         assertThat(fits("110", "1.1.a", "2.1.b")).isTrue();
@@ -46,7 +46,7 @@ class PlacementFitTest {
     }
 
     @Test
-    void aClusterThatCannotHaveAllCopiesIsTold() {
+    void reportsClusterTooSmallForPlacement() {
         assertThat(shortfall("001", "1.1.a", "1.2.b")).contains("replication 001 needs 1 racks", "2 servers in one of those racks");
         assertThat(shortfall("001", "1.1.a", "1.1.b")).isEmpty();
         assertThat(shortfall("100", "1.1.a", "1.2.b")).contains("needs 2 data centers, but the cluster has 1");

@@ -1,6 +1,6 @@
 package dev.kelpfs.repair.plan;
 
-import static dev.kelpfs.repair.plan.Clusters.copy;
+import static dev.kelpfs.repair.plan.Clusters.replica;
 import static dev.kelpfs.repair.plan.Clusters.server;
 import static dev.kelpfs.repair.plan.Clusters.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,12 +24,12 @@ class RepairPlannerTest {
 
     @Test
     void correctVolumesAreNotChanged() {
-        assertThat(plan(List.of(a, b, c), volume(1, "000", copy(a, 3, 7)), volume(2, "001", copy(a, 3, 7), copy(b, 3, 7)))).isEmpty();
+        assertThat(plan(List.of(a, b, c), volume(1, "000", replica(a, 3, 7)), volume(2, "001", replica(a, 3, 7), replica(b, 3, 7)))).isEmpty();
     }
 
     @Test
-    void aMissingCopyGoesWhereThereIsMostRoomInTheRightRack() {
-        List<VolumeStep> plan = plan(List.of(a, b, c, other, full), volume(3, "001", copy(a, 3, 7)));
+    void addsReplicaToEmptiestServerInMatchingRack() {
+        List<VolumeStep> plan = plan(List.of(a, b, c, other, full), volume(3, "001", replica(a, 3, 7)));
 
         assertThat(plan).singleElement().isInstanceOfSatisfying(VolumeStep.Add.class, add -> {
             assertThat(add.source().server()).isEqualTo(a);
@@ -40,8 +40,8 @@ class RepairPlannerTest {
     }
 
     @Test
-    void theSourceIsTheCopyThatWasWrittenLast() {
-        List<VolumeStep> plan = plan(List.of(a, b, c), volume(3, "002", copy(a, 9, 7), copy(b, 8, 8)));
+    void copiesFromMostRecentlyWrittenReplica() {
+        List<VolumeStep> plan = plan(List.of(a, b, c), volume(3, "002", replica(a, 9, 7), replica(b, 8, 8)));
 
         assertThat(((VolumeStep.Add) plan.getFirst()).source().server()).isEqualTo(b);
     }
@@ -49,7 +49,7 @@ class RepairPlannerTest {
     @Test
     void slotsAreReservedOnce() {
         StorageServer small = server("1.1.s", 1);
-        List<VolumeStep> plan = plan(List.of(a, small), volume(1, "001", copy(a, 1, 1)), volume(2, "001", copy(a, 1, 1)));
+        List<VolumeStep> plan = plan(List.of(a, small), volume(1, "001", replica(a, 1, 1)), volume(2, "001", replica(a, 1, 1)));
 
         assertThat(plan.getFirst()).isInstanceOf(VolumeStep.Add.class);
         assertThat(plan.getLast()).isInstanceOf(VolumeStep.Stuck.class);
@@ -57,19 +57,19 @@ class RepairPlannerTest {
     }
 
     @Test
-    void volumesWithTheFewestCopiesAreRepairedFirst() {
-        List<VolumeStep> plan = plan(List.of(a, b, c), volume(1, "002", copy(a, 1, 1), copy(b, 1, 1)), volume(2, "001", copy(a, 1, 1)));
+    void repairsVolumesWithFewestReplicasFirst() {
+        List<VolumeStep> plan = plan(List.of(a, b, c), volume(1, "002", replica(a, 1, 1), replica(b, 1, 1)), volume(2, "001", replica(a, 1, 1)));
 
         assertThat(plan).extracting(step -> step.volume().id()).containsExactly(new VolumeId(2), new VolumeId(1));
     }
 
     @Test
-    void aMisplacedCopyIsReplacedBeforeItIsRemoved() {
-        ReplicatedVolume misplaced = volume(3, "010", copy(a, 3, 7), copy(b, 3, 7));
+    void replacesMisplacedReplicaBeforeRemovingIt() {
+        ReplicatedVolume misplaced = volume(3, "010", replica(a, 3, 7), replica(b, 3, 7));
         assertThat(plan(List.of(a, b, other), misplaced)).singleElement()
                 .isInstanceOfSatisfying(VolumeStep.Add.class, add -> assertThat(add.target()).isEqualTo(other));
 
-        ReplicatedVolume after = volume(3, "010", copy(a, 3, 7), copy(b, 3, 7), copy(other, 3, 7));
+        ReplicatedVolume after = volume(3, "010", replica(a, 3, 7), replica(b, 3, 7), replica(other, 3, 7));
         assertThat(plan(List.of(a, b, other), after)).singleElement().isInstanceOfSatisfying(VolumeStep.Trim.class, trim -> {
             assertThat(trim.surplus().server()).isIn(a, b);
             assertThat(trim.kept()).extracting(copy -> copy.server().id()).contains("d").hasSize(2);
@@ -77,16 +77,16 @@ class RepairPlannerTest {
     }
 
     @Test
-    void ofTooManyCopiesTheStaleOneGoes() {
-        List<VolumeStep> plan = plan(List.of(a, b, c), volume(3, "001", copy(a, 30, 100), copy(b, 9, 500), copy(c, 9, 500)));
+    void removesStaleReplicaWhenOverReplicated() {
+        List<VolumeStep> plan = plan(List.of(a, b, c), volume(3, "001", replica(a, 30, 100), replica(b, 9, 500), replica(c, 9, 500)));
 
         assertThat(((VolumeStep.Trim) plan.getFirst()).surplus().server()).isEqualTo(a);
     }
 
     @Test
-    void conflictingCopiesAreLeftToAdministrators() {
+    void leavesConflictingReplicasToOperator() {
         ReplicatedVolume odd = new ReplicatedVolume(
-                new VolumeId(3), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, List.of(copy(a, 1, 1), copy(b, 1, 1)),
+                new VolumeId(3), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, List.of(replica(a, 1, 1), replica(b, 1, 1)),
                 "two ttls");
 
         assertThat(plan(List.of(a, b), odd)).singleElement().isInstanceOf(VolumeStep.Stuck.class);
@@ -94,7 +94,7 @@ class RepairPlannerTest {
 
     @Test
     void failedPlacementsReportWhatIsMissing() {
-        assertThat(plan(List.of(a, b), volume(3, "010", copy(a, 3, 7))).getFirst().describe())
+        assertThat(plan(List.of(a, b), volume(3, "010", replica(a, 3, 7))).getFirst().describe())
                 .contains("has 1 of 2 replicas").contains("no other server satisfies the placement");
     }
 

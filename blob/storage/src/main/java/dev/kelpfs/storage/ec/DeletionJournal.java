@@ -91,9 +91,9 @@ final class DeletionJournal {
     /** Appends the missing keys to a file. */
     @GuardedBy("this")
     private void complete(Path path) throws IOException {
-        LongSet there = new LongSet();
-        for (long key : read(disk, path)) there.add(key);
-        long[] missing = Arrays.stream(keys.toArray()).filter(key -> !there.contains(key)).toArray();
+        LongSet present = new LongSet();
+        for (long key : read(disk, path)) present.add(key);
+        long[] missing = Arrays.stream(keys.toArray()).filter(key -> !present.contains(key)).toArray();
         if (missing.length == 0 && disk.exists(path)) return;
         ByteBuffer rows = ByteBuffer.allocate(missing.length * Long.BYTES);
         for (long key : missing) rows.putLong(key);

@@ -69,8 +69,8 @@ final class EcDecoder {
             VolumeFiles files = new VolumeFiles(volume.name(), work, work);
             writeData(files.dat(), datBytes);
             writeIndex(files.idx());
-            deleteAgain(files);
-            place(files, new VolumeFiles(volume.name(), target.data(), target.data()));
+            replayDeletions(files);
+            moveIntoPlace(files, new VolumeFiles(volume.name(), target.data(), target.data()));
             return live[0];
         } finally {
             disk.deleteTree(work);
@@ -116,12 +116,12 @@ final class EcDecoder {
         return bytes;
     }
 
-    private void deleteAgain(VolumeFiles files) throws IOException {
+    private void replayDeletions(VolumeFiles files) throws IOException {
         Volume plain = VolumeOpener.open(target.context(), files)
                 .orElseThrow(() -> new IOException(files.dat() + " disappeared during decoding"));
         try {
             if (!plain.readOnly().isWritable()) {
-                throw new IOException("decoded " + plain + " is corrupt: " + plain.readOnly().writeRefusal().orElse(""));
+                throw new IOException("decoded " + plain + " is corrupt: " + plain.readOnly().writeRejection().orElse(""));
             }
             for (long key : volume.deletedKeys()) {
                 DeleteResult result = plain.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
@@ -135,7 +135,7 @@ final class EcDecoder {
     }
 
     /** Moves the files into place. The data file goes first, because it is not mounted without an index. */
-    private void place(VolumeFiles from, VolumeFiles to) throws IOException {
+    private void moveIntoPlace(VolumeFiles from, VolumeFiles to) throws IOException {
         VolumeInfo info = VolumeInfoFile.read(disk, to.vif()).orElse(VolumeInfo.NONE);
         // Clear the read-only flag that was set for encoding.
         VolumeInfoFile.write(disk, to.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));

@@ -57,13 +57,13 @@ final class EcEncoder {
     void encode(Volume volume, EcFiles files, Map<Integer, EcFiles> shards, long encodeEpochNanos, RandomGenerator random)
             throws IOException {
         if (volume.readOnly().isWritable()) throw new IOException(volume + " is writable; mark it read-only first");
-        try (PinnedFiles source = volume.filesInUse().orElseThrow(() -> new IOException(volume + " was unmounted"))) {
+        try (PinnedFiles source = volume.pinFiles().orElseThrow(() -> new IOException(volume + " was unmounted"))) {
             long datBytes = source.dat().size();
             writeIndex(source, files);
             byte[] run = new byte[RUN_ID_BYTES];
             random.nextBytes(run);
             writeShards(source.dat(), StripeLayout.ofDataFile(ratio.data(), datBytes, blocks), shards, ByteString.copyFrom(run));
-            volume.markCoded(new CodingInfo(ratio.data(), ratio.parity(), encodeEpochNanos), datBytes);
+            volume.markEncoded(new CodingInfo(ratio.data(), ratio.parity(), encodeEpochNanos), datBytes);
         }
     }
 
@@ -116,7 +116,7 @@ final class EcEncoder {
                         writers.stream().map(ShardWriter::checksums).toList(), run);
                 for (EcFiles place : places) StagedFile.write(disk, place.ecsum(), checksums.encode());
             }
-            for (ShardWriter writer : writers) writer.place();
+            for (ShardWriter writer : writers) writer.install();
             for (EcFiles place : places) disk.syncDirectory(place.data());
         } finally {
             for (ShardWriter writer : writers) writer.close();

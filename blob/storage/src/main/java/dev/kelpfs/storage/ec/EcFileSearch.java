@@ -46,15 +46,15 @@ final class EcFileSearch {
      * Returns whether a volume's shards are complete. If the regular volume still exists, the encoding may have been
      * interrupted, and only the info file proves that it finished.
      */
-    boolean isCoded(VolumeName name) throws IOException {
+    boolean isEncoded(VolumeName name) throws IOException {
         boolean plain = false;
-        boolean said = false;
+        boolean markedEncoded = false;
         for (EcDirectory directory : directories) {
             EcFiles files = files(name, directory);
             plain |= size(directory.data().resolve(name + ".dat")) > SUPERBLOCK_BYTES;
-            said |= EcParameters.read(disk, List.of(files.vif())).encodeEpochNanos() != 0;
+            markedEncoded |= EcParameters.read(disk, List.of(files.vif())).encodeEpochNanos() != 0;
         }
-        return said || !plain;
+        return markedEncoded || !plain;
     }
 
     /**
@@ -66,10 +66,10 @@ final class EcFileSearch {
         int seen = 0;
         for (EcDirectory directory : directories) {
             EcFiles files = files(name, directory);
-            Set<String> there = Set.copyOf(disk.list(directory.data()));
+            Set<String> present = Set.copyOf(disk.list(directory.data()));
             for (int number : ShardBits.numbers(shardBits & ~seen)) {
                 Path path = files.shard(number);
-                if (!there.contains(path.getFileName().toString()) || size(path) == 0) continue;
+                if (!present.contains(path.getFileName().toString()) || size(path) == 0) continue;
                 found.add(new Found(number, directory, files));
                 seen |= 1 << number;
             }
@@ -120,12 +120,12 @@ final class EcFileSearch {
      */
     EcDirectory directoryForNewShards(VolumeName name) throws IOException {
         EcDirectory best = directories.getFirst();
-        long most = -1;
+        long maxFree = -1;
         for (EcDirectory directory : directories) {
             if (disk.exists(files(name, directory).ecx())) return directory;
             long free = disk.space(directory.data()).freeBytes();
-            if (free > most) best = directory;
-            most = Math.max(most, free);
+            if (free > maxFree) best = directory;
+            maxFree = Math.max(maxFree, free);
         }
         return best;
     }

@@ -39,7 +39,7 @@ public record EcParameters(
         RecordVersion records = RecordVersion.of(version)
                 .orElseThrow(() -> new IOException(file + " specifies unknown record version " + version));
         CodingInfo coding = info.coding();
-        ShardRatio ratio = coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards())
+        ShardRatio ratio = coding != null && ShardRatio.isValid(coding.dataShards(), coding.parityShards())
                 ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
         return new EcParameters(ratio, records, info.datFileBytes(),
                 coding == null ? 0 : coding.encodeEpochNanos(), info.expireAtEpochSeconds());

@@ -62,11 +62,11 @@ final class EcRebuild {
             if (Integer.bitCount(from) < ratio.data()) {
                 throw new IOException("volume " + target.name() + " has only " + Integer.bitCount(from) + " intact shards, but a rebuild needs " + ratio.data());
             }
-            int damaged = write(target, lowest(from, ratio.data()), wanted);
-            if (damaged == 0) return wanted;
-            LOG.warn("ignoring corrupt shards {} of volume {}", Arrays.toString(ShardBits.numbers(damaged)), target.name());
-            from &= ~damaged;
-            wanted |= damaged & replaceable;
+            int corrupt = write(target, lowest(from, ratio.data()), wanted);
+            if (corrupt == 0) return wanted;
+            LOG.warn("ignoring corrupt shards {} of volume {}", Arrays.toString(ShardBits.numbers(corrupt)), target.name());
+            from &= ~corrupt;
+            wanted |= corrupt & replaceable;
         }
         return wanted;
     }
@@ -103,12 +103,12 @@ final class EcRebuild {
                 ReedSolomon.of(ratio).compute(fromBits, inputs, wantedBits, outputs, bytes);
                 for (int i = 0; i < wanted.length; i++) writers.get(i).write(outputs[i], bytes);
             }
-            int damaged = 0;
+            int corrupt = 0;
             for (int i = 0; i < from.length; i++) {
-                if (!isExpected(from[i], read[i].all())) damaged |= 1 << from[i];
+                if (!isExpected(from[i], read[i].all())) corrupt |= 1 << from[i];
             }
-            if (damaged == 0) place(target, wanted, writers);
-            return damaged;
+            if (corrupt == 0) install(target, wanted, writers);
+            return corrupt;
         } finally {
             for (ShardWriter writer : writers) writer.close();
         }
@@ -118,14 +118,14 @@ final class EcRebuild {
         return expected.isEmpty() || Arrays.equals(expected.get().shards().get(shard), checksums);
     }
 
-    private void place(EcFiles target, int[] wanted, List<ShardWriter> writers) throws IOException {
+    private void install(EcFiles target, int[] wanted, List<ShardWriter> writers) throws IOException {
         for (int i = 0; i < wanted.length; i++) {
             if (!isExpected(wanted[i], writers.get(i).checksums())) {
                 throw new IOException("shard " + wanted[i] + " of volume " + target.name() + " was rebuilt from intact shards but does not match " + target.ecsum() + "; that file is from another encoder run, remove it and retry");
             }
             writers.get(i).sync();
         }
-        for (ShardWriter writer : writers) writer.place();
+        for (ShardWriter writer : writers) writer.install();
         disk.syncDirectory(target.data());
     }
 }

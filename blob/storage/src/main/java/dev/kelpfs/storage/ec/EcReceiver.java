@@ -37,12 +37,12 @@ final class EcReceiver {
      * @param plain a mounted volume of the same name in this directory, whose flags are preserved
      */
     void info(Optional<Volume> plain) throws IOException {
-        Optional<byte[]> content = small(".vif");
+        Optional<byte[]> content = fetchSmallFile(".vif");
         if (content.isEmpty()) return;
         VolumeInfo info = VolumeInfoFile.parse(content.get(), files.vif());
         CodingInfo coding = info.coding();
         if (plain.isPresent() && coding != null) {
-            plain.get().markCoded(coding, info.datFileBytes());
+            plain.get().markEncoded(coding, info.datFileBytes());
         } else if (plain.isEmpty()) {
             VolumeInfoFile.write(disk, files.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
         }
@@ -62,7 +62,7 @@ final class EcReceiver {
 
     /** Reads the keys of deleted files. */
     long[] deletions() throws IOException {
-        ByteBuffer keys = ByteBuffer.wrap(small(".ecj").orElse(new byte[0]));
+        ByteBuffer keys = ByteBuffer.wrap(fetchSmallFile(".ecj").orElse(new byte[0]));
         long[] deleted = new long[keys.remaining() / Long.BYTES];
         keys.asLongBuffer().get(deleted);
         return deleted;
@@ -70,13 +70,13 @@ final class EcReceiver {
 
     /** Returns the id of the encoder run that generated the source's shards, or 0 if unknown. */
     long encodeEpochNanos() throws IOException {
-        Optional<byte[]> content = small(".vif");
+        Optional<byte[]> content = fetchSmallFile(".vif");
         CodingInfo coding = content.isEmpty() ? null : VolumeInfoFile.parse(content.get(), files.vif()).coding();
         return coding == null ? 0 : coding.encodeEpochNanos();
     }
 
     void checksums() throws IOException {
-        Optional<byte[]> content = small(".ecsum");
+        Optional<byte[]> content = fetchSmallFile(".ecsum");
         if (content.isPresent()) StagedFile.write(disk, files.ecsum(), ByteBuffer.wrap(content.get()));
     }
 
@@ -90,14 +90,14 @@ final class EcReceiver {
         Path staged = EcFiles.staged(path);
         String suffix = path.getFileName().toString().substring(files.name().toString().length());
         if (!stage(suffix, staged)) throw new IOException("source server has no shard " + number + " of volume " + files.name());
-        boolean good = false;
+        boolean installed = false;
         try {
             verify(staged, number, ratio);
             disk.rename(staged, path);
             disk.syncDirectory(files.data());
-            good = true;
+            installed = true;
         } finally {
-            if (!good) disk.delete(staged);
+            if (!installed) disk.delete(staged);
         }
     }
 
@@ -111,7 +111,7 @@ final class EcReceiver {
         throw new IOException("checksum mismatch in shard " + number + " of volume " + files.name() + "; the shard is corrupt on the source server");
     }
 
-    private Optional<byte[]> small(String suffix) throws IOException {
+    private Optional<byte[]> fetchSmallFile(String suffix) throws IOException {
         // Journals from several servers may be received concurrently.
         Path staged = EcFiles.staged(files.data().resolve(files.name() + suffix + "." + Thread.currentThread().threadId()));
         if (!stage(suffix, staged)) return Optional.empty();

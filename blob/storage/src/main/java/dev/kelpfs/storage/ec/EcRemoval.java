@@ -12,7 +12,7 @@ import java.util.List;
  * <p>Source: docs/protocol/erasure-coding.md, Shards.
  */
 final class EcRemoval {
-    private static final List<String> SMALL = List.of(".ecj.", ".ecsum.", ".vif.");
+    private static final List<String> SMALL_FILE_SUFFIXES = List.of(".ecj.", ".ecsum.", ".vif.");
 
     private final Disk disk;
     private final List<EcDirectory> directories;
@@ -23,11 +23,11 @@ final class EcRemoval {
     }
 
     void remove(VolumeName name, int shardBits) throws IOException {
-        boolean left = false;
-        for (EcDirectory directory : directories) left |= removeShards(new EcFiles(name, directory.data(), directory.index()), shardBits);
+        boolean shardsRemain = false;
+        for (EcDirectory directory : directories) shardsRemain |= removeShards(new EcFiles(name, directory.data(), directory.index()), shardBits);
         // Remaining shards on other disks may still use this directory's index and journal.
-        if (left) return;
-        for (EcDirectory directory : directories) removeRest(new EcFiles(name, directory.data(), directory.index()));
+        if (shardsRemain) return;
+        for (EcDirectory directory : directories) removeAuxiliaryFiles(new EcFiles(name, directory.data(), directory.index()));
     }
 
     /**
@@ -36,44 +36,44 @@ final class EcRemoval {
      * @return whether the directory still has shards
      */
     private boolean removeShards(EcFiles files, int shardBits) throws IOException {
-        boolean left = false;
+        boolean shardsRemain = false;
         boolean removed = false;
         for (String file : disk.list(files.data())) {
             int number = shardOf(files.name(), file);
             if (number < 0) continue;
             if (!ShardBits.has(shardBits, number)) {
-                left |= !file.endsWith(EcFiles.STAGED);
+                shardsRemain |= !file.endsWith(EcFiles.STAGED);
                 continue;
             }
             disk.delete(files.data().resolve(file));
             removed = true;
         }
-        if (!left) disk.delete(files.ecsum());
+        if (!shardsRemain) disk.delete(files.ecsum());
         if (removed) disk.syncDirectory(files.data());
-        return left;
+        return shardsRemain;
     }
 
     /** Returns the shard number of a final or temporary file, or -1 if it is not a shard of this volume. */
     private static int shardOf(VolumeName name, String file) {
-        String whole = file.endsWith(EcFiles.STAGED) ? file.substring(0, file.length() - EcFiles.STAGED.length()) : file;
-        int dot = whole.lastIndexOf('.');
-        if (dot < 0 || !whole.substring(0, dot).equals(name.toString())) return -1;
-        return EcFiles.shardNumber(whole.substring(dot)).orElse(-1);
+        String finalName = file.endsWith(EcFiles.STAGED) ? file.substring(0, file.length() - EcFiles.STAGED.length()) : file;
+        int dot = finalName.lastIndexOf('.');
+        if (dot < 0 || !finalName.substring(0, dot).equals(name.toString())) return -1;
+        return EcFiles.shardNumber(finalName.substring(dot)).orElse(-1);
     }
 
     /** Returns whether a file is left over from a crash while receiving a journal or another small file. */
-    private static boolean isReceived(VolumeName name, String file) {
-        return file.endsWith(EcFiles.STAGED) && SMALL.stream().anyMatch(suffix -> file.startsWith(name + suffix));
+    private static boolean isReceiveLeftover(VolumeName name, String file) {
+        return file.endsWith(EcFiles.STAGED) && SMALL_FILE_SUFFIXES.stream().anyMatch(suffix -> file.startsWith(name + suffix));
     }
 
-    private void removeRest(EcFiles files) throws IOException {
+    private void removeAuxiliaryFiles(EcFiles files) throws IOException {
         for (Path index : files.indexes()) {
             disk.delete(index);
             disk.delete(EcFiles.staged(index));
         }
         for (Path journal : files.journals()) disk.delete(journal);
         for (String file : disk.list(files.data())) {
-            if (isReceived(files.name(), file)) disk.delete(files.data().resolve(file));
+            if (isReceiveLeftover(files.name(), file)) disk.delete(files.data().resolve(file));
         }
         boolean plain = disk.exists(files.data().resolve(files.name() + ".dat"));
         if (!plain) disk.delete(files.vif());

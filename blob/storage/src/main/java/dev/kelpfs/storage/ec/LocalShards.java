@@ -52,10 +52,10 @@ final class LocalShards implements ShardSource, Closeable {
     }
 
     /** Returns the files in the directory that holds the most shards. */
-    EcFiles directoryWithMost() {
-        List<EcFiles> places = new ArrayList<>(found.stream().map(EcFileSearch.Found::files).distinct().toList());
-        places.sort((one, other) -> Integer.bitCount(bitsIn(other)) - Integer.bitCount(bitsIn(one)));
-        return places.getFirst();
+    EcFiles directoryWithMostShards() {
+        List<EcFiles> directories = new ArrayList<>(found.stream().map(EcFileSearch.Found::files).distinct().toList());
+        directories.sort((one, other) -> Integer.bitCount(bitsIn(other)) - Integer.bitCount(bitsIn(one)));
+        return directories.getFirst();
     }
 
     /** Returns a bit mask of the shards in one directory. */

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** A growable set of primitive long keys. Never contains 0, which is not a valid key. Not thread-safe. */
 final class LongSet {
     private static final int MIN_SLOTS = 16;
-    private static final long SCRAMBLER = 0x9e3779b97f4a7c15L;
+    private static final long HASH_MULTIPLIER = 0x9e3779b97f4a7c15L;
 
     private long[] slots = new long[MIN_SLOTS];
     private int size;
@@ -44,7 +44,7 @@ final class LongSet {
 
     /** Returns the slot that holds the key, or the free slot where it belongs. */
     private static int slot(long[] slots, long key) {
-        int slot = (int) ((key * SCRAMBLER) >>> 32) & slots.length - 1;
+        int slot = (int) ((key * HASH_MULTIPLIER) >>> 32) & slots.length - 1;
         while (slots[slot] != 0 && slots[slot] != key) slot = slot + 1 & slots.length - 1;
         return slot;
     }

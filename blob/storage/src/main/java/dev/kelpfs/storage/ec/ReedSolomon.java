@@ -12,17 +12,17 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ReedSolomon {
     private static final int MAX_CACHED = 256;
     /** Input size at which the bitwise kernel becomes faster than the table kernel. */
-    private static final int LONG_BYTES = 512;
+    private static final int BITWISE_THRESHOLD_BYTES = 512;
     private static final ConcurrentHashMap<ShardRatio, ReedSolomon> CODES = new ConcurrentHashMap<>();
 
     private final ShardRatio ratio;
     private final CodingMatrix all;
 
     /** Cached, because building a kernel takes longer than applying it to a small file. */
-    private final ConcurrentHashMap<Wanted, MatrixKernel> kernels = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<KernelKey, MatrixKernel> kernels = new ConcurrentHashMap<>();
 
     /** Cache key: the input and output shard masks, and whether the input is long enough for the bitwise kernel. */
-    private record Wanted(int from, int shards, boolean isLong) {}
+    private record KernelKey(int from, int shards, boolean isLong) {}
 
     private ReedSolomon(ShardRatio ratio) {
         this.ratio = ratio;
@@ -60,10 +60,10 @@ public final class ReedSolomon {
             throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(wantedBits)) + " requested from a code with " + ratio.total() + " shards");
         }
         if (kernels.size() > MAX_CACHED) kernels.clear();
-        kernels.computeIfAbsent(new Wanted(fromBits, wantedBits, bytes >= LONG_BYTES), this::kernel).multiply(from, wanted, bytes);
+        kernels.computeIfAbsent(new KernelKey(fromBits, wantedBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel).multiply(from, wanted, bytes);
     }
 
-    private MatrixKernel kernel(Wanted sets) {
+    private MatrixKernel kernel(KernelKey sets) {
         CodingMatrix toData = all.select(ShardBits.numbers(sets.from)).inverted();
         CodingMatrix matrix = all.select(ShardBits.numbers(sets.shards)).times(toData);
         return sets.isLong ? new BitwiseKernel(matrix) : new TableKernel(matrix);

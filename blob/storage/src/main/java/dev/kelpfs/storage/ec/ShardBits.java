@@ -10,7 +10,7 @@ public final class ShardBits {
     public static int[] numbers(int bits) {
         int[] numbers = new int[Integer.bitCount(bits)];
         int next = 0;
-        for (int left = bits; left != 0; left &= left - 1) numbers[next++] = Integer.numberOfTrailingZeros(left);
+        for (int remaining = bits; remaining != 0; remaining &= remaining - 1) numbers[next++] = Integer.numberOfTrailingZeros(remaining);
         return numbers;
     }
 

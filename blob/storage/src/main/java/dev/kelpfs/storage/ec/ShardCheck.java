@@ -34,16 +34,16 @@ public final class ShardCheck {
      *
      * @param checksum the expected CRC-32C
      */
-    public record DamagedBlock(int shard, long offset, int bytes, int checksum) {}
+    public record CorruptBlock(int shard, long offset, int bytes, int checksum) {}
 
     /**
      * The result of the check.
      *
      * @param unknownBits bit mask of the shards that have no checksums
      */
-    public record Result(List<DamagedBlock> damaged, int unknownBits) {
+    public record Result(List<CorruptBlock> corrupt, int unknownBits) {
         public Result {
-            damaged = List.copyOf(damaged);
+            corrupt = List.copyOf(corrupt);
         }
     }
 
@@ -53,7 +53,7 @@ public final class ShardCheck {
      * @throws IOException if a shard or checksum file cannot be read, or on cancellation
      */
     public Result run(ByteRateLimiter limiter) throws IOException {
-        List<DamagedBlock> damaged = new ArrayList<>();
+        List<CorruptBlock> corrupt = new ArrayList<>();
         int unknown = 0;
         for (int number : ShardBits.numbers(volume.shardBits())) {
             ShardFile shard = volume.acquire(number);
@@ -62,19 +62,19 @@ public final class ShardCheck {
                 Optional<ShardChecksums> expected = ShardChecksums.read(disk, files(shard).ecsum(), volume.parameters().ratio())
                         .filter(sums -> sums.shardBytes() == shard.bytes());
                 if (expected.isEmpty()) unknown |= 1 << number;
-                else compare(shard, expected.get(), limiter, damaged);
+                else compare(shard, expected.get(), limiter, corrupt);
             } finally {
                 shard.release();
             }
         }
-        return new Result(damaged, unknown);
+        return new Result(corrupt, unknown);
     }
 
     private EcFiles files(ShardFile shard) {
         return new EcFiles(volume.name(), shard.directory().data(), shard.directory().index());
     }
 
-    private static void compare(ShardFile shard, ShardChecksums expected, ByteRateLimiter limiter, List<DamagedBlock> damaged)
+    private static void compare(ShardFile shard, ShardChecksums expected, ByteRateLimiter limiter, List<CorruptBlock> corrupt)
             throws IOException {
         int[] checksums = expected.shards().get(shard.number());
         ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
@@ -89,7 +89,7 @@ public final class ShardCheck {
                 crc.update(window.flip());
             }
             if ((int) crc.getValue() != checksums[block]) {
-                damaged.add(new DamagedBlock(shard.number(), start, (int) (end - start), checksums[block]));
+                corrupt.add(new CorruptBlock(shard.number(), start, (int) (end - start), checksums[block]));
             }
         }
     }
@@ -99,7 +99,7 @@ public final class ShardCheck {
      *
      * @return false, without writing, if the content fails the checksum or the shard is no longer mounted
      */
-    public boolean replace(DamagedBlock block, ByteBuffer content) throws IOException {
+    public boolean replace(CorruptBlock block, ByteBuffer content) throws IOException {
         CRC32C crc = new CRC32C();
         crc.update(content.duplicate());
         if (content.remaining() != block.bytes() || (int) crc.getValue() != block.checksum()) return false;

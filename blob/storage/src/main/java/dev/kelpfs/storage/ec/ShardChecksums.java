@@ -73,16 +73,16 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
      * @throws IOException if the bytes are corrupt
      */
     static ShardChecksums decode(ByteBuffer file, Path path) throws IOException {
-        boolean headed = file.remaining() >= HEADER_BYTES && file.getInt() == MAGIC && file.getShort() == VERSION;
-        int length = headed ? file.getInt() : -1;
-        int crc = headed ? file.getInt() : 0;
+        boolean hasHeader = file.remaining() >= HEADER_BYTES && file.getInt() == MAGIC && file.getShort() == VERSION;
+        int length = hasHeader ? file.getInt() : -1;
+        int crc = hasHeader ? file.getInt() : 0;
         if (length != file.remaining() || crc != crc(file.duplicate())) {
             throw new IOException(path + " is corrupt: header does not match content");
         }
         try {
             return of(EcBitrotProtection.parseFrom(file), path);
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(path + " is corrupt: " + damaged.getMessage(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException(path + " is corrupt: " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -91,7 +91,7 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         int parity = message.getEcShardConfig().getParityShards();
         int blockBytes = message.getBlockSize();
         boolean known = message.getAlgorithm() == ChecksumAlgorithm.CHECKSUM_CRC32C && message.getGeneration() == 0
-                && blockBytes >= MIN_BLOCK_BYTES && Integer.bitCount(blockBytes) == 1 && ShardRatio.isPossible(data, parity);
+                && blockBytes >= MIN_BLOCK_BYTES && Integer.bitCount(blockBytes) == 1 && ShardRatio.isValid(data, parity);
         long shardBytes = message.getShardsCount() == 0 ? 0 : message.getShards(0).getCoveredSize();
         boolean complete = message.getShardsCount() == data + parity && shardBytes > 0;
         for (int number = 0; number < message.getShardsCount(); number++) {

@@ -35,11 +35,11 @@ final class ShardDirectories {
      */
     Map<EcDirectory, Integer> spread(VolumeName name, EcDirectory main, int shardBits) throws IOException {
         Map<EcDirectory, Integer> counts = new LinkedHashMap<>();
-        long room = disk.space(main.data()).freeBytes() / MIN_SPACE_DIVISOR;
+        long minFreeBytes = disk.space(main.data()).freeBytes() / MIN_SPACE_DIVISOR;
         for (EcDirectory directory : directories) {
-            boolean suits = directory.equals(main)
-                    || (directory.diskType().equals(main.diskType()) && disk.space(directory.data()).freeBytes() >= room);
-            if (suits) counts.put(directory, 0);
+            boolean isEligible = directory.equals(main)
+                    || (directory.diskType().equals(main.diskType()) && disk.space(directory.data()).freeBytes() >= minFreeBytes);
+            if (isEligible) counts.put(directory, 0);
         }
         for (EcFileSearch.Found found : search.shards(name, ~shardBits)) {
             counts.computeIfPresent(found.directory(), (_, count) -> count + 1);

@@ -24,7 +24,7 @@ final class ShardFile {
     private volatile boolean vanished;
 
     /** Number of in-flight reads, plus one while mounted; 0 once closed. */
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     private ShardFile(int number, Path path, DiskFile file, long bytes, EcDirectory directory) {
         this.number = number;
@@ -82,9 +82,9 @@ final class ShardFile {
 
     /** Acquires a reference, or returns false if the file is already closed. */
     boolean acquire() {
-        int now = holders.get();
+        int now = refCount.get();
         while (now > 0) {
-            int seen = holders.compareAndExchange(now, now + 1);
+            int seen = refCount.compareAndExchange(now, now + 1);
             if (seen == now) return true;
             now = seen;
         }
@@ -92,7 +92,7 @@ final class ShardFile {
     }
 
     void release() {
-        if (holders.decrementAndGet() > 0) return;
+        if (refCount.decrementAndGet() > 0) return;
         try {
             file.close();
         } catch (IOException failed) {
@@ -108,7 +108,7 @@ final class ShardFile {
     void read(ByteBuffer target, long offset) throws IOException {
         long start = offset - target.position();
         while (target.hasRemaining()) {
-            if (file.read(target, start + target.position()) < 0) throw endsEarly(start + target.position());
+            if (file.read(target, start + target.position()) < 0) throw unexpectedEof(start + target.position());
         }
     }
 
@@ -117,13 +117,13 @@ final class ShardFile {
         long start = offset - target.position();
         while (target.hasRemaining()) {
             int got = file.readNow(target, start + target.position());
-            if (got == DiskFile.END_OF_FILE) throw endsEarly(start + target.position());
+            if (got == DiskFile.END_OF_FILE) throw unexpectedEof(start + target.position());
             if (got <= 0) return false;
         }
         return true;
     }
 
-    private IOException endsEarly(long at) {
+    private IOException unexpectedEof(long at) {
         return new IOException("unexpected end of " + path + ": size is " + bytes + ", read at " + at);
     }
 }

@@ -87,18 +87,18 @@ final class ShardIndex implements Closeable {
         return find(keyBits, true);
     }
 
-    private long find(long keyBits, boolean now) throws IOException {
+    private long find(long keyBits, boolean nonBlocking) throws IOException {
         if (rows == 0) return IndexEntry.ABSENT;
         ByteBuffer spare = SPARE_BUFFERS.poll();
         ByteBuffer page = spare == null ? ByteBuffer.allocateDirect(PAGE_BYTES) : spare;
         try {
-            return find(keyBits, page, now);
+            return find(keyBits, page, nonBlocking);
         } finally {
             SPARE_BUFFERS.offer(page);
         }
     }
 
-    private long find(long keyBits, ByteBuffer page, boolean now) throws IOException {
+    private long find(long keyBits, ByteBuffer page, boolean nonBlocking) throws IOException {
         int low = 0;
         int high = firstKeys.length() - 1;
         int loaded = -1;
@@ -107,14 +107,14 @@ final class ShardIndex implements Closeable {
             int middle = (low + high + 1) >>> 1;
             long first = firstKeys.get(middle);
             if (first == 0) {
-                if (!load(middle, page, now)) return WOULD_BLOCK;
+                if (!load(middle, page, nonBlocking)) return WOULD_BLOCK;
                 loaded = middle;
                 first = IndexRow.keyBits(page, 0);
             }
             if (Long.compareUnsigned(first, keyBits) <= 0) low = middle;
             else high = middle - 1;
         }
-        if (loaded != low && !load(low, page, now)) return WOULD_BLOCK;
+        if (loaded != low && !load(low, page, nonBlocking)) return WOULD_BLOCK;
         return search(page, keyBits);
     }
 
@@ -136,14 +136,14 @@ final class ShardIndex implements Closeable {
      *
      * @return false if a non-blocking read would have to wait
      */
-    private boolean load(int number, ByteBuffer page, boolean now) throws IOException {
+    private boolean load(int number, ByteBuffer page, boolean nonBlocking) throws IOException {
         long offset = (long) number * PAGE_BYTES;
         page.clear().limit((int) Math.min(PAGE_BYTES, rows * IndexRow.BYTES - offset));
         while (page.hasRemaining()) {
-            int got = now ? file.readNow(page, offset + page.position()) : file.read(page, offset + page.position());
+            int got = nonBlocking ? file.readNow(page, offset + page.position()) : file.read(page, offset + page.position());
             if (got == DiskFile.WOULD_BLOCK) return false;
             if (got < 0) throw new IOException(path + " was truncated at offset " + (offset + page.position()));
-            if (got == 0 && now) return false;
+            if (got == 0 && nonBlocking) return false;
         }
         page.flip();
         firstKeys.set(number, IndexRow.keyBits(page, 0));

@@ -16,7 +16,7 @@ final class ShardWriter implements Closeable {
     private final DiskFile file;
     private final BlockChecksums checksums;
     private long written;
-    private boolean placed;
+    private boolean installed;
 
     /**
      * Creates the temporary file.
@@ -49,15 +49,15 @@ final class ShardWriter implements Closeable {
     }
 
     /** Renames the shard to its final name, replacing any existing file. The caller must sync the directory. */
-    void place() throws IOException {
+    void install() throws IOException {
         disk.rename(staged, path);
-        placed = true;
+        installed = true;
     }
 
     /** Closes the file, and deletes it unless {@link #install} was called. */
     @Override
     public void close() throws IOException {
         file.close();
-        if (!placed) disk.delete(staged);
+        if (!installed) disk.delete(staged);
     }
 }

@@ -15,16 +15,16 @@ final class SortedRows {
     private static final int BUCKETS = 1 << 16;
 
     private final PinnedFiles files;
-    private final int mostAtOnce;
+    private final int maxKeysInMemory;
 
     /**
      * Creates the iterator.
      *
      * @param maxKeysInMemory maximum number of keys held in memory, unless many are clustered together
      */
-    SortedRows(PinnedFiles files, int mostAtOnce) {
+    SortedRows(PinnedFiles files, int maxKeysInMemory) {
         this.files = files;
-        this.mostAtOnce = mostAtOnce;
+        this.maxKeysInMemory = maxKeysInMemory;
     }
 
     /** Visits all rows in order. */
@@ -36,21 +36,21 @@ final class SortedRows {
             if (Long.compareUnsigned(key, bounds[0]) < 0) bounds[0] = key;
             if (Long.compareUnsigned(key, bounds[1]) > 0) bounds[1] = key;
         });
-        long least = bounds[0];
-        if (Long.compareUnsigned(least, bounds[1]) > 0) return;
-        long width = Long.divideUnsigned(bounds[1] - least, BUCKETS) + 1;
+        long minKey = bounds[0];
+        if (Long.compareUnsigned(minKey, bounds[1]) > 0) return;
+        long width = Long.divideUnsigned(bounds[1] - minKey, BUCKETS) + 1;
         int[] counts = new int[BUCKETS];
         IndexFile.walk(files.idx(), 0, rows, (_, key, entry) -> {
-            if (isLive(key, entry)) counts[(int) Long.divideUnsigned(key - least, width)]++;
+            if (isLive(key, entry)) counts[(int) Long.divideUnsigned(key - minKey, width)]++;
         });
         long number = 0;
         for (int first = 0; first < BUCKETS; ) {
             int count = counts[first];
             int next = first + 1;
-            while (next < BUCKETS && count + counts[next] <= mostAtOnce) count += counts[next++];
+            while (next < BUCKETS && count + counts[next] <= maxKeysInMemory) count += counts[next++];
             // The last range is unbounded, because its width may overflow a long.
-            long ranged = next == BUCKETS ? 0 : (next - first) * width;
-            if (count > 0) number = range(rows, least + first * width, ranged, new long[count], number, action);
+            long rangeWidth = next == BUCKETS ? 0 : (next - first) * width;
+            if (count > 0) number = range(rows, minKey + first * width, rangeWidth, new long[count], number, action);
             first = next;
         }
     }
@@ -64,18 +64,18 @@ final class SortedRows {
      *
      * @param keys buffer sized for the counted keys; deletions may leave fewer
      */
-    private long range(long rows, long least, long width, long[] keys, long number, IndexFile.Rows action) throws IOException {
+    private long range(long rows, long minKey, long width, long[] keys, long number, IndexFile.Rows action) throws IOException {
         int[] count = {0};
         IndexFile.walk(files.idx(), 0, rows, (_, key, entry) -> {
-            boolean inRange = Long.compareUnsigned(key, least) >= 0 && (width == 0 || Long.compareUnsigned(key - least, width) < 0);
+            boolean inRange = Long.compareUnsigned(key, minKey) >= 0 && (width == 0 || Long.compareUnsigned(key - minKey, width) < 0);
             if (inRange && isLive(key, entry)) keys[count[0]++] = key ^ Long.MIN_VALUE;
         });
         Arrays.sort(keys, 0, count[0]);
         long next = number;
         for (int i = 0; i < count[0]; i++) {
             long key = keys[i] ^ Long.MIN_VALUE;
-            boolean again = i > 0 && keys[i] == keys[i - 1];
-            if (!again) action.row(next++, key, files.liveEntry(key));
+            boolean isDuplicate = i > 0 && keys[i] == keys[i - 1];
+            if (!isDuplicate) action.row(next++, key, files.liveEntry(key));
         }
         return next;
     }

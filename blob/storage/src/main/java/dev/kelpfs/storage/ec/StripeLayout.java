@@ -54,7 +54,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         if (offset < 0 || bytes < 0) throw new IllegalArgumentException("invalid range: " + bytes + " bytes at offset " + offset);
         List<Range> ranges = new ArrayList<>(2);
         for (long at = offset; at < offset + bytes; ) {
-            Range piece = from(at, offset + bytes - at);
+            Range piece = rangeAt(at, offset + bytes - at);
             ranges.add(piece);
             at += piece.bytes;
         }
@@ -62,7 +62,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
     }
 
     /** Returns the range from a data file offset to the end of its block. */
-    private Range from(long offset, long most) {
+    private Range rangeAt(long offset, long maxBytes) {
         long largeBytes = largeRows * blocks.large * dataShards;
         boolean large = offset < largeBytes;
         long block = large ? blocks.large : blocks.small;
@@ -70,7 +70,7 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         long number = inPart / block;
         long inBlock = inPart % block;
         long inShard = (large ? 0 : largeRows * blocks.large) + number / dataShards * block + inBlock;
-        return new Range((int) (number % dataShards), inShard, Math.min(most, block - inBlock));
+        return new Range((int) (number % dataShards), inShard, Math.min(maxBytes, block - inBlock));
     }
 
     /**

@@ -12,13 +12,13 @@ import java.nio.ByteBuffer;
 public final class WindowedFile extends ForwardingFile {
     private static final int WINDOW_BYTES = 1 << 20;
 
-    private final DiskFile below;
+    private final DiskFile underlying;
     private final ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES).limit(0);
     private long start;
 
-    public WindowedFile(DiskFile below) {
-        super(below);
-        this.below = below;
+    public WindowedFile(DiskFile underlying) {
+        super(underlying);
+        this.underlying = underlying;
     }
 
     @Override
@@ -29,7 +29,7 @@ public final class WindowedFile extends ForwardingFile {
             window.clear();
             int got = 0;
             try {
-                got = Math.max(0, below.read(window, start));
+                got = Math.max(0, underlying.read(window, start));
             } finally {
                 window.position(0).limit(got);
             }

@@ -41,7 +41,7 @@ public final class CompactionLeftovers {
         }
         syncBoth(disk, files);
         for (Path cache : files.indexCaches()) disk.deleteTree(cache);
-        for (Path left : List.of(files.compactedDat(), files.compactedIdx(), files.compactionCommit())) disk.delete(left);
+        for (Path leftover : List.of(files.compactedDat(), files.compactedIdx(), files.compactionCommit())) disk.delete(leftover);
         syncBoth(disk, files);
         return true;
     }

@@ -14,13 +14,13 @@ public final class IncomingFiles {
     private static final String DIRECTORY = ".kelp-incoming";
 
     private final Disk disk;
-    private final VolumeFiles place;
+    private final VolumeFiles destination;
     private final VolumeFiles staged;
 
-    private IncomingFiles(Disk disk, VolumeFiles place) {
+    private IncomingFiles(Disk disk, VolumeFiles destination) {
         this.disk = disk;
-        this.place = place;
-        this.staged = new VolumeFiles(place.name(), place.dataDirectory().resolve(DIRECTORY), place.indexDirectory().resolve(DIRECTORY));
+        this.destination = destination;
+        this.staged = new VolumeFiles(destination.name(), destination.dataDirectory().resolve(DIRECTORY), destination.indexDirectory().resolve(DIRECTORY));
     }
 
     /**
@@ -52,18 +52,18 @@ public final class IncomingFiles {
      * @throws IOException on a disk error; the next server start completes or rolls back the step
      */
     public void install() throws IOException {
-        CompactionLeftovers.recover(disk, place);
-        if (disk.exists(staged.vif())) disk.rename(staged.vif(), place.vif());
+        CompactionLeftovers.recover(disk, destination);
+        if (disk.exists(staged.vif())) disk.rename(staged.vif(), destination.vif());
         // Tombstones that belong to other data are ignored, so a crash after this point is harmless.
-        disk.delete(place.tombstones());
-        if (disk.exists(staged.tombstones())) disk.rename(staged.tombstones(), place.tombstones());
-        disk.rename(staged.dat(), place.compactedDat());
-        disk.rename(staged.idx(), place.compactedIdx());
-        disk.syncDirectory(place.indexDirectory());
-        disk.syncDirectory(place.dataDirectory());
-        disk.open(place.compactionCommit(), Open.CREATE).close();
-        disk.syncDirectory(place.dataDirectory());
-        CompactionLeftovers.completeOrRemove(disk, place);
+        disk.delete(destination.tombstones());
+        if (disk.exists(staged.tombstones())) disk.rename(staged.tombstones(), destination.tombstones());
+        disk.rename(staged.dat(), destination.compactedDat());
+        disk.rename(staged.idx(), destination.compactedIdx());
+        disk.syncDirectory(destination.indexDirectory());
+        disk.syncDirectory(destination.dataDirectory());
+        disk.open(destination.compactionCommit(), Open.CREATE).close();
+        disk.syncDirectory(destination.dataDirectory());
+        CompactionLeftovers.completeOrRemove(disk, destination);
     }
 
     /** Deletes the staged files, if they still exist. */

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 
 /** Moves a closed volume's index file to another directory, possibly on another disk. */
 public final class IndexRelocation {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
 
     private IndexRelocation() {}
 
@@ -21,11 +21,11 @@ public final class IndexRelocation {
     public static void run(Disk disk, VolumeFiles from, VolumeFiles to) throws IOException {
         disk.delete(to.stagedIdx());
         try (DiskFile source = disk.open(from.idx(), Open.READ); DiskFile target = disk.open(to.stagedIdx(), Open.CREATE_NEW)) {
-            ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
+            ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
             long copied = 0;
-            while (source.read(piece.clear(), copied) > 0) {
-                int length = piece.flip().remaining();
-                target.write(piece, copied);
+            while (source.read(buffer.clear(), copied) > 0) {
+                int length = buffer.flip().remaining();
+                target.write(buffer, copied);
                 copied += length;
             }
             target.sync();

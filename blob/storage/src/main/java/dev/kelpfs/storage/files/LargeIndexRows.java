@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  */
 public final class LargeIndexRows {
     private static final int ROW_BYTES = 17;
-    private static final int ROWS = 8;
+    private static final int SAMPLE_ROWS = 8;
 
     private LargeIndexRows() {}
 
@@ -21,21 +21,21 @@ public final class LargeIndexRows {
     public static boolean areUsedIn(DiskFile idx, DiskFile dat) throws IOException {
         long size = idx.size();
         if (size == 0 || size % ROW_BYTES != 0) return false;
-        ByteBuffer rows = ByteBuffer.allocate((int) Math.min(size, ROWS * ROW_BYTES));
+        ByteBuffer rows = ByteBuffer.allocate((int) Math.min(size, SAMPLE_ROWS * ROW_BYTES));
         while (rows.hasRemaining()) {
             if (idx.read(rows, rows.position()) < 0) return false;
         }
-        int named = 0;
+        int matched = 0;
         for (int at = 0; at < rows.limit(); at += ROW_BYTES) {
             long units = (rows.get(at + 12) & 0xffL) << 32 | Integer.toUnsignedLong(rows.getInt(at + 8));
             if (units == 0) continue;
-            if (!isNamed(dat, rows.getLong(at), units * 8, Math.max(0, rows.getInt(at + 13)))) return false;
-            named++;
+            if (!matchesRecord(dat, rows.getLong(at), units * 8, Math.max(0, rows.getInt(at + 13)))) return false;
+            matched++;
         }
-        return named > 0;
+        return matched > 0;
     }
 
-    private static boolean isNamed(DiskFile dat, long keyBits, long offset, int bodyBytes) throws IOException {
+    private static boolean matchesRecord(DiskFile dat, long keyBits, long offset, int bodyBytes) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(NeedleHeader.BYTES);
         while (head.hasRemaining()) {
             if (dat.read(head, offset + head.position()) < 0) return false;

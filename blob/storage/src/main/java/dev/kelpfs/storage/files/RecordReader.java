@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.files;
 
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.NeedleMetadata;
@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 
 /** Reads records of any length using bounded buffers. */
 public final class RecordReader {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
     private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
 
     private RecordReader() {}
@@ -33,10 +33,10 @@ public final class RecordReader {
         int dataBytes = version == RecordVersion.V1 ? bodyBytes : head.getInt(headBytes - Integer.BYTES);
         int metadataBytes = version == RecordVersion.V1 ? 0 : bodyBytes - Integer.BYTES - dataBytes;
         if (dataBytes < 0 || metadataBytes < 0) {
-            throw new DamagedRecordException(path, offset, "data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
+            throw new CorruptRecordException(path, offset, "data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
         }
-        if (metadataBytes > PIECE_BYTES) {
-            throw new DamagedRecordException(path, offset, "metadata length of " + metadataBytes + " bytes exceeds the maximum");
+        if (metadataBytes > BUFFER_BYTES) {
+            throw new CorruptRecordException(path, offset, "metadata length of " + metadataBytes + " bytes exceeds the maximum");
         }
         ByteBuffer rest = ByteBuffer.allocate(metadataBytes + version.tailBytes());
         readFully(file, path, rest, offset + headBytes + dataBytes, offset);
@@ -51,22 +51,22 @@ public final class RecordReader {
     public static NeedleMetadata verify(
             DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes) throws IOException {
         long recordBytes = version.recordBytes(bodyBytes);
-        if (recordBytes <= PIECE_BYTES) {
+        if (recordBytes <= BUFFER_BYTES) {
             ByteBuffer whole = ByteBuffer.allocate((int) recordBytes - version.paddingBytes(bodyBytes));
             readFully(file, path, whole, offset, offset);
             return NeedleRecord.parse(whole, version, keyBits, bodyBytes, path, offset).metadata();
         }
         NeedleMetadata metadata = metadata(file, path, version, offset, keyBits, bodyBytes);
         CRC32C crc = new CRC32C();
-        ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
+        ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         long end = offset + headBytes(version) + metadata.dataBytes();
-        for (long at = offset + headBytes(version); at < end; at += piece.limit()) {
-            piece.clear().limit((int) Math.min(PIECE_BYTES, end - at));
-            readFully(file, path, piece, at, offset);
-            crc.update(piece.flip());
+        for (long at = offset + headBytes(version); at < end; at += buffer.limit()) {
+            buffer.clear().limit((int) Math.min(BUFFER_BYTES, end - at));
+            readFully(file, path, buffer, at, offset);
+            crc.update(buffer.flip());
         }
         if (!NeedleChecksum.matches(metadata.checksum(), (int) crc.getValue())) {
-            throw new DamagedRecordException(path, offset, "checksum of key " + Long.toHexString(keyBits) + " is "
+            throw new CorruptRecordException(path, offset, "checksum of key " + Long.toHexString(keyBits) + " is "
                     + metadata.etag() + ", expected " + NeedleChecksum.etag((int) crc.getValue()));
         }
         return metadata.withChecksum((int) crc.getValue());
@@ -80,15 +80,15 @@ public final class RecordReader {
     public static RawRecord raw(DiskFile file, Path path, RecordVersion version, long offset, int bodyBytes) throws IOException {
         long bytes = version.recordBytes(bodyBytes);
         long available = Math.min(bytes, file.size() - offset);
-        boolean mayBe = offset >= Superblock.BYTES && offset % RecordVersion.UNIT_BYTES == 0
+        boolean plausible = offset >= Superblock.BYTES && offset % RecordVersion.UNIT_BYTES == 0
                 && available >= bytes - version.paddingBytes(bodyBytes) && bytes <= MAX_ARRAY_BYTES;
-        if (mayBe) {
+        if (plausible) {
             // Check the header before allocating memory for a length that may be wrong.
             ByteBuffer head = ByteBuffer.allocate(NeedleHeader.BYTES);
             readFully(file, path, head, offset, offset);
-            mayBe = NeedleHeader.decode(head, 0).bodyBytes() == bodyBytes;
+            plausible = NeedleHeader.decode(head, 0).bodyBytes() == bodyBytes;
         }
-        if (!mayBe) throw new DamagedRecordException(path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
+        if (!plausible) throw new CorruptRecordException(path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
         ByteBuffer whole = ByteBuffer.allocate((int) bytes).limit((int) available);
         readFully(file, path, whole, offset, offset);
         return RawRecord.of(whole.clear(), version, bodyBytes, path, offset);
@@ -122,7 +122,7 @@ public final class RecordReader {
         int start = target.position();
         while (target.hasRemaining()) {
             if (file.read(target, from + target.position() - start) < 0) {
-                throw new DamagedRecordException(path, recordOffset, "unexpected end of file inside the record");
+                throw new CorruptRecordException(path, recordOffset, "unexpected end of file inside the record");
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.files;
 
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * unreadable.
  */
 public final class RecordVersionChoice {
-    private static final int RECORDS = 16;
+    private static final int SAMPLE_RECORDS = 16;
 
     private final DiskFile dat;
     private final Path path;
@@ -26,24 +26,24 @@ public final class RecordVersionChoice {
 
     /** Returns the version under which more records are valid, or the first on a tie. */
     public RecordVersion between(RecordVersion first, RecordVersion second, Superblock superblock) throws IOException {
-        return goodRecords(second, superblock) > goodRecords(first, superblock) ? second : first;
+        return countValidRecords(second, superblock) > countValidRecords(first, superblock) ? second : first;
     }
 
-    private int goodRecords(RecordVersion version, Superblock superblock) throws IOException {
+    private int countValidRecords(RecordVersion version, Superblock superblock) throws IOException {
         long size = dat.size();
         long at = superblock.firstRecordAt(version);
-        int good = 0;
-        while (good < RECORDS && at < size) {
-            long end = endOfGood(version, at);
-            if (end < 0) return good;
-            good++;
+        int valid = 0;
+        while (valid < SAMPLE_RECORDS && at < size) {
+            long end = endOfValidRecord(version, at);
+            if (end < 0) return valid;
+            valid++;
             at = end;
         }
         // With only one record, its end position distinguishes version 2 from version 3.
-        return at == size ? good + 1 : good;
+        return at == size ? valid + 1 : valid;
     }
 
-    private long endOfGood(RecordVersion version, long at) throws IOException {
+    private long endOfValidRecord(RecordVersion version, long at) throws IOException {
         try {
             ByteBuffer head = ByteBuffer.allocate(NeedleHeader.BYTES);
             RecordReader.readFully(dat, path, head, at, at);
@@ -51,7 +51,7 @@ public final class RecordVersionChoice {
             if (header.key().bits() == 0 || header.bodyBytes() < 0) return -1;
             RecordReader.verify(dat, path, version, at, header.key().bits(), header.bodyBytes());
             return at + version.recordBytes(header.bodyBytes());
-        } catch (DamagedRecordException noRecord) {
+        } catch (CorruptRecordException noRecord) {
             return -1;
         }
     }

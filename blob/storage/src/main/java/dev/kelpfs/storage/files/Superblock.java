@@ -38,7 +38,7 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
         ByteBuffer head = ByteBuffer.allocate(BYTES);
         while (head.hasRemaining()) {
             if (dat.read(head, head.position()) >= 0) continue;
-            throw new RefusedVolumeException(file + " is too short for a superblock (" + dat.size() + " bytes); delete it if the volume was never used, otherwise restore it from a copy");
+            throw new VolumeRejectedException(file + " is too short for a superblock (" + dat.size() + " bytes); delete it if the volume was never used, otherwise restore it from a copy");
         }
         return decode(head, file);
     }
@@ -48,9 +48,9 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
      *
      * @throws VolumeRejectedException if the version is unknown
      */
-    public static Superblock decode(ByteBuffer in, Path file) throws RefusedVolumeException {
+    public static Superblock decode(ByteBuffer in, Path file) throws VolumeRejectedException {
         int number = in.get(0) & 0xff;
-        RecordVersion version = RecordVersion.of(number).orElseThrow(() -> new RefusedVolumeException(
+        RecordVersion version = RecordVersion.of(number).orElseThrow(() -> new VolumeRejectedException(
                 file + ": invalid superblock version " + number + ", expected 1, 2 or 3; restore the file from a copy"));
         return new Superblock(version, ReplicaPlacement.fromByte(in.get(1)), Ttl.fromBytes(in.get(2), in.get(3)),
                 in.getShort(4) & MAX_U16, in.getShort(6) & MAX_U16);

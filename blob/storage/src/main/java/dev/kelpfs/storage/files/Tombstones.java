@@ -31,7 +31,7 @@ public final class Tombstones {
     private static final int MAGIC = 0x4b54_4d31;
     private static final int HEADER_BYTES = 32;
     private static final int IDENTITY_BYTES = 4096;
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
 
     private final long[] keys;
     private final long vacuumEpochNanos;
@@ -118,16 +118,16 @@ public final class Tombstones {
         Path staged = files.stagedTombstones();
         disk.delete(staged);
         try (DiskFile dat = disk.open(files.dat(), Open.READ); DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
-            ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
-            piece.putInt(MAGIC).putInt(revision).putLong(datBytes).putInt(identity(dat, files.dat(), datBytes)).putLong(vacuumEpochNanos)
+            ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+            buffer.putInt(MAGIC).putInt(revision).putLong(datBytes).putInt(identity(dat, files.dat(), datBytes)).putLong(vacuumEpochNanos)
                     .putInt(0);
             CRC32C crc = new CRC32C();
             long written = 0;
             for (long key : sortedKeys) {
-                if (piece.remaining() < Long.BYTES) written += flush(piece, crc, file, written);
-                piece.putLong(key);
+                if (buffer.remaining() < Long.BYTES) written += flush(buffer, crc, file, written);
+                buffer.putLong(key);
             }
-            written += flush(piece, crc, file, written);
+            written += flush(buffer, crc, file, written);
             file.write(ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) crc.getValue()), written);
             file.sync();
         }
@@ -135,12 +135,12 @@ public final class Tombstones {
         disk.syncDirectory(files.dataDirectory());
     }
 
-    private static int flush(ByteBuffer piece, CRC32C crc, DiskFile file, long at) throws IOException {
-        piece.flip();
-        int bytes = piece.remaining();
-        crc.update(piece.duplicate());
-        file.write(piece, at);
-        piece.clear();
+    private static int flush(ByteBuffer buffer, CRC32C crc, DiskFile file, long at) throws IOException {
+        buffer.flip();
+        int bytes = buffer.remaining();
+        crc.update(buffer.duplicate());
+        file.write(buffer, at);
+        buffer.clear();
         return bytes;
     }
 

@@ -19,9 +19,9 @@ public final class UnsupportedFormats {
      *
      * @throws VolumeRejectedException if it indicates an unsupported format
      */
-    public static void refuse(VolumeFiles files, VolumeInfo info) throws RefusedVolumeException {
+    public static void checkInfo(VolumeFiles files, VolumeInfo info) throws VolumeRejectedException {
         if (info.remoteFiles() > 0) {
-            throw new RefusedVolumeException(files.vif() + ": this volume's data is in a remote tier, which this release does not support;" + " download it using the server that uploaded it");
+            throw new VolumeRejectedException(files.vif() + ": this volume's data is in a remote tier, which this release does not support;" + " download it using the server that uploaded it");
         }
         if (info.offsetBytes() != 0 && info.offsetBytes() != VolumeInfo.OFFSET_BYTES) {
             throw largeIndex(files.vif(), info.offsetBytes());
@@ -34,35 +34,35 @@ public final class UnsupportedFormats {
      *
      * @throws VolumeRejectedException if the files indicate, or may have indicated, that the data is stored elsewhere
      */
-    public static void refuseRemains(Disk disk, VolumeFiles files) throws IOException {
+    public static void checkLeftovers(Disk disk, VolumeFiles files) throws IOException {
         try {
             VolumeInfo info = VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
-            refuse(files, info);
-            refuseShards(disk, files);
+            checkInfo(files, info);
+            checkNoShards(disk, files);
             if (info.erasureCoded()) {
-                throw new RefusedVolumeException(files.vif() + ": leftover of an erasure-coded volume with shards on other servers;" + " delete the file after confirming that the shards exist");
+                throw new VolumeRejectedException(files.vif() + ": leftover of an erasure-coded volume with shards on other servers;" + " delete the file after confirming that the shards exist");
             }
-        } catch (DamagedVolumeInfoException damaged) {
-            throw new RefusedVolumeException(damaged.getMessage() + "; the data file is also missing, so the location of the data is unknown;" + " restore the files from a copy or delete them");
+        } catch (CorruptVolumeInfoException corrupt) {
+            throw new VolumeRejectedException(corrupt.getMessage() + "; the data file is also missing, so the location of the data is unknown;" + " restore the files from a copy or delete them");
         }
         if (disk.exists(files.idx()) && disk.size(files.idx()) > 0) {
-            throw new RefusedVolumeException(files.idx() + " is not empty, but " + files.dat() + " is missing; mount its disk or restore it from a copy, or delete the index file if the volume" + " is no longer needed");
+            throw new VolumeRejectedException(files.idx() + " is not empty, but " + files.dat() + " is missing; mount its disk or restore it from a copy, or delete the index file if the volume" + " is no longer needed");
         }
     }
 
-    private static void refuseShards(Disk disk, VolumeFiles files) throws IOException {
+    private static void checkNoShards(Disk disk, VolumeFiles files) throws IOException {
         for (Path ecx : files.ecx()) {
-            if (disk.exists(ecx)) throw coded(ecx);
+            if (disk.exists(ecx)) throw erasureCoded(ecx);
         }
         String shard = files.name() + ".ec";
         for (String file : disk.list(files.dataDirectory())) {
             if (!file.startsWith(shard) || !SHARD.matcher(file.substring(shard.length())).matches()) continue;
-            throw coded(files.dataDirectory().resolve(file));
+            throw erasureCoded(files.dataDirectory().resolve(file));
         }
     }
 
-    private static RefusedVolumeException coded(Path path) {
-        return new RefusedVolumeException(path + ": the volume is erasure-coded; run ec.decode to convert it to a regular volume");
+    private static VolumeRejectedException erasureCoded(Path path) {
+        return new VolumeRejectedException(path + ": the volume is erasure-coded; run ec.decode to convert it to a regular volume");
     }
 
     /**
@@ -70,14 +70,14 @@ public final class UnsupportedFormats {
      *
      * @throws VolumeRejectedException if the index was written by a large-disk build
      */
-    public static void refuseLargeIndex(Disk disk, VolumeFiles files, DiskFile dat) throws IOException {
+    public static void checkIndexWidth(Disk disk, VolumeFiles files, DiskFile dat) throws IOException {
         if (!disk.exists(files.idx())) return;
         try (DiskFile idx = disk.open(files.idx(), Open.READ)) {
             if (LargeIndexRows.areUsedIn(idx, dat)) throw largeIndex(files.idx(), LARGE_OFFSET_BYTES);
         }
     }
 
-    private static RefusedVolumeException largeIndex(Path path, int offsetBytes) {
-        return new RefusedVolumeException(path + ": the index uses " + offsetBytes + "-byte offsets (large-disk build), but this server supports only " + VolumeInfo.OFFSET_BYTES + "-byte offsets; serve the volume with the server that wrote it");
+    private static VolumeRejectedException largeIndex(Path path, int offsetBytes) {
+        return new VolumeRejectedException(path + ": the index uses " + offsetBytes + "-byte offsets (large-disk build), but this server supports only " + VolumeInfo.OFFSET_BYTES + "-byte offsets; serve the volume with the server that wrote it");
     }
 }

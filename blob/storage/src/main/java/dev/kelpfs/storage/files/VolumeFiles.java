@@ -94,7 +94,7 @@ public final class VolumeFiles {
     }
 
     /** Returns the file for the bytes that a repair truncated from the data file at {@code offset}. */
-    public Path cutTail(long offset) {
+    public Path truncatedTail(long offset) {
         return data(TORN_SUFFIX + offset);
     }
 

@@ -41,7 +41,7 @@ public final class VolumeInfoFile {
     /** Fields that any writer aware of them always emits, regardless of value. */
     private static final Set<String> NAMES = Set.of("files", "version", "replication", "bytesOffset", "datFileSize", "expireAtSec",
             "readOnly", "ecShardConfig", "readOnlyCanDelete");
-    private static final Map<String, String> OTHER_NAMES = Map.ofEntries(
+    private static final Map<String, String> ALIASES = Map.ofEntries(
             Map.entry("bytes_offset", "bytesOffset"), Map.entry("BytesOffset", "bytesOffset"),
             Map.entry("dat_file_size", "datFileSize"), Map.entry("expire_at_sec", "expireAtSec"),
             Map.entry("DestroyTime", "expireAtSec"), Map.entry("destroyTime", "expireAtSec"),
@@ -73,7 +73,7 @@ public final class VolumeInfoFile {
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
             if (size == 0) return Optional.empty();
-            if (size > MAX_BYTES) throw new DamagedVolumeInfoException(path, "file is unexpectedly large (" + size + " bytes)", null);
+            if (size > MAX_BYTES) throw new CorruptVolumeInfoException(path, "file is unexpectedly large (" + size + " bytes)", null);
             ByteBuffer text = ByteBuffer.allocate((int) size);
             RecordReader.readFully(file, path, text, 0, 0);
             Parsed cached = last;
@@ -92,20 +92,20 @@ public final class VolumeInfoFile {
      *
      * @param path used in error messages
      */
-    public static VolumeInfo parse(byte[] json, Path path) throws DamagedVolumeInfoException {
+    public static VolumeInfo parse(byte[] json, Path path) throws CorruptVolumeInfoException {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
-            if (in.nextToken() != JsonToken.START_OBJECT) throw new DamagedVolumeInfoException(path, "not a JSON object", null);
+            if (in.nextToken() != JsonToken.START_OBJECT) throw new CorruptVolumeInfoException(path, "not a JSON object", null);
             Members members = new Members();
             while (in.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = in.currentName();
                 in.nextToken();
-                members.take(name, in);
+                members.accept(name, in);
                 in.skipChildren();
             }
-            members.refuseDamagedName(path);
+            members.checkFieldNames(path);
             return members.info();
         } catch (JacksonException | NumberFormatException malformed) {
-            throw new DamagedVolumeInfoException(path, String.valueOf(malformed.getMessage()).lines().findFirst().orElse(""),
+            throw new CorruptVolumeInfoException(path, String.valueOf(malformed.getMessage()).lines().findFirst().orElse(""),
                     malformed);
         }
     }
@@ -167,8 +167,8 @@ public final class VolumeInfoFile {
         private final Set<String> known = new HashSet<>();
         private final Set<String> unknown = new TreeSet<>();
 
-        void take(String name, JsonParser in) {
-            String member = OTHER_NAMES.getOrDefault(name, name);
+        void accept(String name, JsonParser in) {
+            String member = ALIASES.getOrDefault(name, name);
             (NAMES.contains(member) ? known : unknown).add(member);
             switch (member) {
                 case "files" -> remoteFiles = elements(in);
@@ -189,12 +189,12 @@ public final class VolumeInfoFile {
          *
          * @throws CorruptVolumeInfoException if there is an unknown field and a known one is missing
          */
-        void refuseDamagedName(Path path) throws DamagedVolumeInfoException {
+        void checkFieldNames(Path path) throws CorruptVolumeInfoException {
             Set<String> missing = new TreeSet<>(NAMES);
             missing.removeAll(known);
             if (unknown.isEmpty() || missing.isEmpty()) return;
             String names = String.join(", ", unknown);
-            throw new DamagedVolumeInfoException(path, "corrupt field name: unknown fields " + names.substring(0, Math.min(MAX_NAMES_CHARACTERS, names.length())) + ", missing fields " + String.join(", ", missing), null);
+            throw new CorruptVolumeInfoException(path, "corrupt field name: unknown fields " + names.substring(0, Math.min(MAX_NAMES_CHARACTERS, names.length())) + ", missing fields " + String.join(", ", missing), null);
         }
 
         VolumeInfo info() {

@@ -24,10 +24,10 @@ public final class VolumeRemoval {
         disk.delete(files.dat());
         disk.syncDirectory(files.dataDirectory());
         List<Path> paths = new ArrayList<>();
-        for (VolumeFiles place : List.of(files, files.indexBesideData())) {
-            paths.add(place.idx());
-            paths.add(place.compactedIdx());
-            paths.addAll(place.indexCaches());
+        for (VolumeFiles location : List.of(files, files.indexBesideData())) {
+            paths.add(location.idx());
+            paths.add(location.compactedIdx());
+            paths.addAll(location.indexCaches());
         }
         if (hasShards(disk, files)) {
             VolumeInfo info = VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);

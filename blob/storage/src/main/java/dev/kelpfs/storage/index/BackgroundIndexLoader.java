@@ -13,29 +13,29 @@ final class BackgroundIndexLoader {
     private static final int MAX_QUEUED = 32;
 
     /** A queued batch of rows. An empty batch marks the end. */
-    private static final class Load {
+    private static final class Batch {
         final long[] keys;
         final long[] entries;
         int count;
 
-        Load(int most) {
-            keys = new long[most];
-            entries = new long[most];
+        Batch(int capacity) {
+            keys = new long[capacity];
+            entries = new long[capacity];
         }
     }
 
     private final NeedleIndex index;
     private final RowBatch.Observer observer;
-    private final BlockingQueue<Load> empty = new ArrayBlockingQueue<>(MAX_QUEUED);
-    private final BlockingQueue<Load> full = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final BlockingQueue<Batch> empty = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final BlockingQueue<Batch> full = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final Thread thread;
     /** Written by the background thread; read by others after it has terminated. */
     private @Nullable Throwable failure;
 
-    private BackgroundIndexLoader(NeedleIndex index, RowBatch.Observer observer, int mostRows, ThreadFactory threads) {
+    private BackgroundIndexLoader(NeedleIndex index, RowBatch.Observer observer, int maxRows, ThreadFactory threads) {
         this.index = index;
         this.observer = observer;
-        for (int i = 0; i < MAX_QUEUED; i++) empty.add(new Load(mostRows));
+        for (int i = 0; i < MAX_QUEUED; i++) empty.add(new Batch(maxRows));
         thread = threads.newThread(this::work);
     }
 
@@ -45,9 +45,9 @@ final class BackgroundIndexLoader {
      * @param observer called for each row on the background thread
      * @return null if memory or threads are exhausted, in which case the caller must do the work itself
      */
-    static @Nullable BackgroundIndexLoader start(NeedleIndex index, RowBatch.Observer observer, int mostRows, ThreadFactory threads) {
+    static @Nullable BackgroundIndexLoader start(NeedleIndex index, RowBatch.Observer observer, int maxRows, ThreadFactory threads) {
         try {
-            BackgroundIndexLoader started = new BackgroundIndexLoader(index, observer, mostRows, threads);
+            BackgroundIndexLoader started = new BackgroundIndexLoader(index, observer, maxRows, threads);
             started.thread.start();
             return started;
         } catch (OutOfMemoryError none) {
@@ -58,17 +58,17 @@ final class BackgroundIndexLoader {
     /**
      * Queues the rows starting at {@code from}, blocking while the queue is full. The arrays may be reused afterwards.
      */
-    void take(long[] keys, long[] entries, int from, int count) {
-        Load load = next(empty);
-        System.arraycopy(keys, from, load.keys, 0, count);
-        System.arraycopy(entries, from, load.entries, 0, count);
-        load.count = count;
-        full.add(load);
+    void submit(long[] keys, long[] entries, int from, int count) {
+        Batch batch = next(empty);
+        System.arraycopy(keys, from, batch.keys, 0, count);
+        System.arraycopy(entries, from, batch.entries, 0, count);
+        batch.count = count;
+        full.add(batch);
     }
 
     /** Waits until all rows are in the index and rethrows any failure. */
     void finish() {
-        Load last = next(empty);
+        Batch last = next(empty);
         last.count = 0;
         full.add(last);
         boolean interrupted = false;
@@ -85,23 +85,23 @@ final class BackgroundIndexLoader {
     }
 
     private void work() {
-        for (Load load = next(full); load.count > 0; load = next(full)) {
+        for (Batch batch = next(full); batch.count > 0; batch = next(full)) {
             // After a failure, discard the remaining rows so that the caller does not block.
-            if (failure == null) apply(load);
-            empty.add(load);
+            if (failure == null) apply(batch);
+            empty.add(batch);
         }
     }
 
-    private void apply(Load load) {
+    private void apply(Batch batch) {
         try {
-            index.applyAll(load.keys, load.entries, 0, load.count, observer);
+            index.applyAll(batch.keys, batch.entries, 0, batch.count, observer);
         } catch (RuntimeException | Error failed) {
             failure = failed;
         }
     }
 
     /** Opening a volume cannot be cancelled, so interrupts are deferred until it finishes. */
-    private static Load next(BlockingQueue<Load> from) {
+    private static Batch next(BlockingQueue<Batch> from) {
         boolean interrupted = false;
         try {
             while (true) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 final class IndexSegment {
     /** Returned by {@link #put} if the segment must grow first. Never a valid entry, since its offset is 0. */
-    static final long NO_ROOM = 1;
+    static final long NO_SPACE = 1;
 
     /** Heap overhead of a segment, excluding its chunk numbers. */
     static final int OVERHEAD_BYTES = 64;
@@ -80,10 +80,10 @@ final class IndexSegment {
                 return before;
             }
             if (before == IndexEntry.ABSENT || Long.compareUnsigned(found, order) > 0) {
-                return insert(slots, at, order, entry) ? IndexEntry.ABSENT : NO_ROOM;
+                return insert(slots, at, order, entry) ? IndexEntry.ABSENT : NO_SPACE;
             }
         }
-        return NO_ROOM;
+        return NO_SPACE;
     }
 
     private boolean insert(SlotStore slots, int at, long order, long entry) {
@@ -122,7 +122,7 @@ final class IndexSegment {
      * memory is exhausted.
      */
     void grow(SlotStore slots) {
-        int chunkCount = needed(slots, depth, 0, count, chunks.length + Math.max(1, chunks.length / 8));
+        int chunkCount = chunksNeeded(slots, depth, 0, count, chunks.length + Math.max(1, chunks.length / 8));
         int[] grown = Arrays.copyOf(chunks, chunkCount);
         slots.allocate(grown, chunks.length);
         chunks = grown;
@@ -136,8 +136,8 @@ final class IndexSegment {
     IndexSegment split(SlotStore slots) {
         int lower = lowerHalf(slots);
         int oldCount = chunks.length;
-        int[] lowerChunks = new int[needed(slots, depth + 1, 0, lower, chunksFor(lower))];
-        int[] upperChunks = new int[needed(slots, depth + 1, lower, count, chunksFor(count - lower))];
+        int[] lowerChunks = new int[chunksNeeded(slots, depth + 1, 0, lower, chunksFor(lower))];
+        int[] upperChunks = new int[chunksNeeded(slots, depth + 1, lower, count, chunksFor(count - lower))];
         IndexSegment upper = new IndexSegment(depth + 1, (prefix << 1) + 1, upperChunks);
         int added = Math.max(0, lowerChunks.length - oldCount);
         int[] fresh = new int[upperChunks.length + added];
@@ -174,20 +174,20 @@ final class IndexSegment {
      * Returns the number of chunks, at least {@code minChunks}, that a segment of depth {@code targetDepth} needs to
      * hold the given entries.
      */
-    private int needed(SlotStore slots, int itsDepth, int first, int last, int least) {
-        int chunkCount = least;
-        while (!fit(slots, itsDepth, first, last, chunkCount * SlotStore.CHUNK_SLOTS)) chunkCount++;
+    private int chunksNeeded(SlotStore slots, int targetDepth, int first, int last, int minChunks) {
+        int chunkCount = minChunks;
+        while (!fit(slots, targetDepth, first, last, chunkCount * SlotStore.CHUNK_SLOTS)) chunkCount++;
         return chunkCount;
     }
 
     /** Returns whether {@link #spread} would find a slot for each of the given entries. */
-    private boolean fit(SlotStore slots, int itsDepth, int first, int last, int slotsThere) {
+    private boolean fit(SlotStore slots, int targetDepth, int first, int last, int slotCount) {
         int next = 0;
         int end = capacity();
         for (int at = 0, entry = 0; at < end && entry < last; at++) {
             if (entryAt(slots, at) == IndexEntry.ABSENT || entry++ < first) continue;
-            next = Math.max(next, home(orderAt(slots, at), itsDepth, slotsThere)) + 1;
-            if (next > slotsThere) return false;
+            next = Math.max(next, home(orderAt(slots, at), targetDepth, slotCount)) + 1;
+            if (next > slotCount) return false;
         }
         return true;
     }

@@ -25,7 +25,7 @@ public final class NeedleIndex implements AutoCloseable {
     private static final int MAX_DIRECTORY_BITS = 24;
 
     /** Maximum number of keys per segment when presizing. */
-    private static final int EXPECTED_IN_SEGMENT = 3000;
+    private static final int PRESIZED_SEGMENT_KEYS = 3000;
 
     private final KeyScrambler scrambler;
     private final StampedLock lock = new StampedLock();
@@ -58,7 +58,7 @@ public final class NeedleIndex implements AutoCloseable {
         this.slots = slots;
         scrambler = new KeyScrambler(secret);
         int depth = 0;
-        while (depth < MAX_DIRECTORY_BITS && expected >>> depth > EXPECTED_IN_SEGMENT) depth++;
+        while (depth < MAX_DIRECTORY_BITS && expected >>> depth > PRESIZED_SEGMENT_KEYS) depth++;
         directory = new IndexSegment[1 << depth];
         segments = directory.length;
         try {
@@ -153,7 +153,7 @@ public final class NeedleIndex implements AutoCloseable {
         while (true) {
             IndexSegment segment = segmentOf(order);
             long before = segment.put(slots, order, entry);
-            if (before != IndexSegment.NO_ROOM) {
+            if (before != IndexSegment.NO_SPACE) {
                 if (before == IndexEntry.ABSENT) count++;
                 return before;
             }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowBatch implements AutoCloseable {
     private static final int MAX_PARTS_BITS = 11;
-    private static final int ROWS_IN_PART = 256;
+    private static final int ROWS_PER_PART = 256;
     private static final ThreadFactory THREADS = Thread.ofPlatform().name("kelp-index-load").daemon().factory();
 
     private final NeedleIndex index;
@@ -20,7 +20,7 @@ public final class RowBatch implements AutoCloseable {
     private final long[] keys;
     private final long[] entries;
     private final int[] counts;
-    private final @Nullable BackgroundIndexLoader second;
+    private final @Nullable BackgroundIndexLoader backgroundLoader;
 
     /** Called for each row after it has been added to the index. */
     @FunctionalInterface
@@ -48,36 +48,36 @@ public final class RowBatch implements AutoCloseable {
         this.index = index;
         this.observer = observer;
         int bits = 0;
-        while (bits < MAX_PARTS_BITS && expectedRows >>> bits > ROWS_IN_PART) bits++;
+        while (bits < MAX_PARTS_BITS && expectedRows >>> bits > ROWS_PER_PART) bits++;
         partsBits = bits;
-        keys = new long[ROWS_IN_PART << bits];
-        entries = new long[ROWS_IN_PART << bits];
+        keys = new long[ROWS_PER_PART << bits];
+        entries = new long[ROWS_PER_PART << bits];
         counts = new int[1 << bits];
-        second = twoThreads ? BackgroundIndexLoader.start(index, observer, ROWS_IN_PART, threads) : null;
+        backgroundLoader = twoThreads ? BackgroundIndexLoader.start(index, observer, ROWS_PER_PART, threads) : null;
     }
 
     /** Buffers a row for later insertion; see {@link NeedleIndex#apply}. */
     public void add(long keyBits, long entry) {
         int part = partsBits == 0 ? 0 : (int) (index.order(keyBits) >>> (Long.SIZE - partsBits));
-        int at = part * ROWS_IN_PART + counts[part]++;
+        int at = part * ROWS_PER_PART + counts[part]++;
         keys[at] = keyBits;
         entries[at] = entry;
-        if (counts[part] == ROWS_IN_PART) flush(part);
+        if (counts[part] == ROWS_PER_PART) flush(part);
     }
 
     /** Flushes the buffered rows to the index. */
     @Override
     public void close() {
         for (int part = 0; part < counts.length; part++) flush(part);
-        if (second != null) second.finish();
+        if (backgroundLoader != null) backgroundLoader.finish();
     }
 
     private void flush(int part) {
-        int from = part * ROWS_IN_PART;
+        int from = part * ROWS_PER_PART;
         int count = counts[part];
         counts[part] = 0;
         if (count == 0) return;
-        if (second == null) index.applyAll(keys, entries, from, from + count, observer);
-        else second.take(keys, entries, from, count);
+        if (backgroundLoader == null) index.applyAll(keys, entries, from, from + count, observer);
+        else backgroundLoader.submit(keys, entries, from, count);
     }
 }

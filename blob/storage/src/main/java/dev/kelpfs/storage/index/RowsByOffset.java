@@ -84,15 +84,15 @@ public final class RowsByOffset {
         return true;
     }
 
-    private void offer(long place) {
-        if (place < lowest || place > highest) return;
+    private void offer(long sortKey) {
+        if (sortKey < lowest || sortKey > highest) return;
         if (count == found.length) {
             Arrays.sort(found);
             count = found.length / 2;
             highest = found[count - 1];
-            if (place > highest) return;
+            if (sortKey > highest) return;
         }
-        found[count++] = place;
+        found[count++] = sortKey;
     }
 
     private void visit(long number, IndexFile.Rows visitor) throws IOException {

@@ -19,7 +19,7 @@ final class SlotStore implements AutoCloseable {
     private static final int CHUNK_BYTES = CHUNK_SLOTS * SLOT_BYTES;
     private static final int BLOCK_BITS = 9;
     private static final int BLOCK_CHUNKS = 1 << BLOCK_BITS;
-    private static final int GROWTH_SHARE = 16;
+    private static final int GROWTH_DIVISOR = 16;
     /**
      * Closing a shared arena briefly pauses all threads, so a small index leaves its memory to the garbage collector.
      */
@@ -72,7 +72,7 @@ final class SlotStore implements AutoCloseable {
     private int allocate() {
         if (freedCount > 0) return freed[--freedCount];
         if (nextInBlock == chunksInBlock) {
-            int more = Math.clamp(chunks / GROWTH_SHARE, 1, BLOCK_CHUNKS);
+            int more = Math.clamp(chunks / GROWTH_DIVISOR, 1, BLOCK_CHUNKS);
             if (blockCount == blocks.length) blocks = Arrays.copyOf(blocks, blockCount + 1 + blockCount / 8);
             // If this allocation fails, no state has changed.
             blocks[blockCount] = memory(chunks + more).allocate((long) more * CHUNK_BYTES, Long.BYTES);
@@ -85,9 +85,9 @@ final class SlotStore implements AutoCloseable {
     }
 
     @SuppressWarnings("MustBeClosedChecker") // The store owns the arena and closes it.
-    private SegmentAllocator memory(long chunksThen) {
+    private SegmentAllocator memory(long totalChunks) {
         if (allocator != null) return allocator;
-        if (chunksThen <= SMALL_CHUNKS) return Arena.ofAuto();
+        if (totalChunks <= SMALL_CHUNKS) return Arena.ofAuto();
         if (arena == null) arena = Arena.ofShared();
         return arena;
     }

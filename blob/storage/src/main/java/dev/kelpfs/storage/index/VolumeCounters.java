@@ -19,7 +19,7 @@ public final class VolumeCounters {
 
     /** Counts a row that stores a needle, given the key's previous entry. */
     public void put(long keyBits, int bodyBytes, long before) {
-        seen(keyBits);
+        observeKey(keyBits);
         add(puts, 1);
         add(putBytes, bodyBytes);
         updateDigest(keyBits, bodyBytes, 1);
@@ -30,7 +30,7 @@ public final class VolumeCounters {
 
     /** Counts a deletion row, given the key's previous entry. */
     public void delete(long keyBits, long before) {
-        seen(keyBits);
+        observeKey(keyBits);
         countDeletion(IndexEntry.isLive(before) ? IndexEntry.bodyBytes(before) : 0);
         if (IndexEntry.isLive(before)) updateDigest(keyBits, IndexEntry.bodyBytes(before), -1);
     }
@@ -47,13 +47,13 @@ public final class VolumeCounters {
     }
 
     /** Updates the largest key. */
-    public void seen(long keyBits) {
+    public void observeKey(long keyBits) {
         if (Long.compareUnsigned(keyBits, maxKey.getPlain()) > 0) maxKey.setRelease(keyBits);
     }
 
     // With a single writer this need not be atomic, which matters because opening a volume counts millions of rows.
-    private static void add(AtomicLong counter, long more) {
-        counter.setRelease(counter.getPlain() + more);
+    private static void add(AtomicLong counter, long delta) {
+        counter.setRelease(counter.getPlain() + delta);
     }
 
     public long puts() {

@@ -20,12 +20,12 @@ public final class NeedleDraft {
     /** Maximum length of the pairs; longer values are dropped. */
     public static final int MAX_PAIRS_BYTES = 65_535;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final NeedleKey key;
     private final Cookie cookie;
     private final boolean cookieAdopted;
-    private final boolean anyTime;
+    private final boolean ignoresTime;
     private final List<ByteBuffer> data;
     private final int dataBytes;
     private final int checksum;
@@ -40,7 +40,7 @@ public final class NeedleDraft {
         key = from.key;
         cookie = from.cookie;
         cookieAdopted = from.cookieAdopted;
-        anyTime = from.anyTime;
+        ignoresTime = from.ignoresTime;
         data = from.data;
         long bytes = 0;
         for (ByteBuffer piece : data) bytes += piece.remaining();
@@ -90,7 +90,7 @@ public final class NeedleDraft {
     public boolean hasMetadata(ByteBuffer stored) {
         ByteBuffer own = metadata();
         if (stored.remaining() != own.remaining()) return false;
-        if (anyTime && has(NeedleFlags.LAST_MODIFIED)) {
+        if (ignoresTime && has(NeedleFlags.LAST_MODIFIED)) {
             // The flags and lengths before the timestamp are compared below, so either its position matches or the
             // records differ anyway.
             int at = lastModifiedAt();
@@ -140,7 +140,7 @@ public final class NeedleDraft {
         if (!ttl.isNone() || volumeTtl.isNone()) return this;
         Builder copy = new Builder(key, cookie);
         copy.cookieAdopted = cookieAdopted;
-        copy.anyTime = anyTime;
+        copy.ignoresTime = ignoresTime;
         copy.data = data;
         copy.checksum = checksum;
         copy.flags = flags;
@@ -215,13 +215,13 @@ public final class NeedleDraft {
         private final NeedleKey key;
         private final Cookie cookie;
         private boolean cookieAdopted;
-        private boolean anyTime;
+        private boolean ignoresTime;
         private List<ByteBuffer> data = List.of();
         private @Nullable Integer checksum;
         private int flags;
-        private byte[] name = NOTHING;
-        private byte[] mime = NOTHING;
-        private byte[] pairs = NOTHING;
+        private byte[] name = EMPTY;
+        private byte[] mime = EMPTY;
+        private byte[] pairs = EMPTY;
         private long lastModifiedEpochSeconds;
         private Ttl ttl = Ttl.NONE;
 
@@ -262,7 +262,7 @@ public final class NeedleDraft {
         /** Sets the pairs as a JSON object. A value longer than 65,535 bytes is dropped. */
         public Builder pairs(byte[] json) {
             boolean fits = json.length <= MAX_PAIRS_BYTES;
-            pairs = fits ? json.clone() : NOTHING;
+            pairs = fits ? json.clone() : EMPTY;
             flag(NeedleFlags.PAIRS, fits);
             return this;
         }
@@ -280,14 +280,14 @@ public final class NeedleDraft {
         }
 
         /** Sets whether the data is gzip-compressed. */
-        public Builder compressed(boolean yes) {
-            flag(NeedleFlags.COMPRESSED, yes);
+        public Builder compressed(boolean enabled) {
+            flag(NeedleFlags.COMPRESSED, enabled);
             return this;
         }
 
         /** Sets whether the data is a chunk manifest. */
-        public Builder manifest(boolean yes) {
-            flag(NeedleFlags.MANIFEST, yes);
+        public Builder manifest(boolean enabled) {
+            flag(NeedleFlags.MANIFEST, enabled);
             return this;
         }
 
@@ -302,7 +302,7 @@ public final class NeedleDraft {
          * retries of uploads without a timestamp idempotent.
          */
         public Builder keepingStoredTime() {
-            anyTime = true;
+            ignoresTime = true;
             return this;
         }
 
@@ -319,7 +319,7 @@ public final class NeedleDraft {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             boolean fits = bytes.length <= MAX_TEXT_BYTES;
             flag(flag, fits);
-            return fits ? bytes : NOTHING;
+            return fits ? bytes : EMPTY;
         }
 
         private void flag(int bit, boolean on) {

@@ -41,12 +41,12 @@ public final class NeedleRecord {
      */
     public static NeedleRecord parse(
             ByteBuffer buffer, RecordVersion version, long keyBits, int bodyBytes, Path file, long offset)
-            throws DamagedRecordException {
+            throws CorruptRecordException {
         RecordParser parser = new RecordParser(buffer, version, file, offset);
         parser.header(keyBits, bodyBytes);
         NeedleMetadata.Fields fields = parser.fields();
         int tailAt = NeedleHeader.BYTES + bodyBytes;
-        if (buffer.limit() < tailAt + version.tailBytes()) throw parser.damage("unexpected end of file inside the record");
+        if (buffer.limit() < tailAt + version.tailBytes()) throw parser.corruption("unexpected end of file inside the record");
         if (bodyBytes == 0) {
             parser.tail(tailAt);
             return new NeedleRecord(buffer, NeedleHeader.BYTES, new NeedleMetadata(buffer, fields));
@@ -56,7 +56,7 @@ public final class NeedleRecord {
         parser.tail(tailAt);
         int plain = NeedleChecksum.of(buffer, dataAt, fields.dataBytes);
         if (!NeedleChecksum.matches(fields.checksum, plain)) {
-            throw parser.damage("checksum of key " + Long.toHexString(keyBits) + " is " + NeedleChecksum.etag(fields.checksum)
+            throw parser.corruption("checksum of key " + Long.toHexString(keyBits) + " is " + NeedleChecksum.etag(fields.checksum)
                     + ", expected " + NeedleChecksum.etag(plain));
         }
         fields.checksum = plain;
@@ -72,14 +72,14 @@ public final class NeedleRecord {
      */
     public static NeedleMetadata parseMetadata(
             ByteBuffer head, ByteBuffer rest, RecordVersion version, long keyBits, int bodyBytes, Path file, long offset)
-            throws DamagedRecordException {
+            throws CorruptRecordException {
         RecordParser headParser = new RecordParser(head, version, file, offset);
         headParser.header(keyBits, bodyBytes);
         headParser.data(bodyBytes);
         NeedleMetadata.Fields fields = headParser.fields();
         int metadataBytes = version.hasMetadata() ? bodyBytes - Integer.BYTES - fields.dataBytes : 0;
         RecordParser restParser = new RecordParser(rest, version, file, offset, fields);
-        if (rest.limit() < metadataBytes + version.tailBytes()) throw restParser.damage("unexpected end of file inside the record");
+        if (rest.limit() < metadataBytes + version.tailBytes()) throw restParser.corruption("unexpected end of file inside the record");
         if (version.hasMetadata()) restParser.metadata(0, metadataBytes);
         restParser.tail(metadataBytes);
         return new NeedleMetadata(rest, fields);

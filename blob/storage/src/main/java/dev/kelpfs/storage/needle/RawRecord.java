@@ -32,11 +32,11 @@ public final class RawRecord {
      * @throws CorruptRecordException if the bytes are not such a record
      */
     public static RawRecord of(ByteBuffer buffer, RecordVersion version, int bodyBytes, Path source, long offset)
-            throws DamagedRecordException {
+            throws CorruptRecordException {
         ByteBuffer bytes = buffer.slice().order(ByteOrder.BIG_ENDIAN);
-        if (bodyBytes < 0) throw new DamagedRecordException(source, offset, "invalid body length " + bodyBytes);
+        if (bodyBytes < 0) throw new CorruptRecordException(source, offset, "invalid body length " + bodyBytes);
         if (bytes.limit() < NeedleHeader.BYTES) {
-            throw new DamagedRecordException(source, offset, "record is too short: got " + bytes.limit() + " bytes, expected at least " + version.recordBytes(bodyBytes));
+            throw new CorruptRecordException(source, offset, "record is too short: got " + bytes.limit() + " bytes, expected at least " + version.recordBytes(bodyBytes));
         }
         long keyBits = NeedleHeader.keyBits(bytes, 0);
         return new RawRecord(bytes, version, bodyBytes, NeedleRecord.parse(bytes, version, keyBits, bodyBytes, source, offset));

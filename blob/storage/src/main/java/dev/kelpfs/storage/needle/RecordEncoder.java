@@ -9,7 +9,7 @@ import java.util.List;
  * direct buffer that the next call reuses, so only the holder of the volume's write lock may use an encoder.
  */
 public final class RecordEncoder {
-    private static final int FIRST_ROOM = 1024;
+    private static final int INITIAL_BUFFER_BYTES = 1024;
 
     /**
      * The padding of a live empty file. Nothing else in the format distinguishes it from a deletion, whose padding is
@@ -28,7 +28,7 @@ public final class RecordEncoder {
     private static final int DELETION_MARK = 0x676f6e65;
 
     private final RecordVersion version;
-    private ByteBuffer room = ByteBuffer.allocateDirect(FIRST_ROOM);
+    private ByteBuffer scratch = ByteBuffer.allocateDirect(INITIAL_BUFFER_BYTES);
 
     public RecordEncoder(RecordVersion version) {
         this.version = version;
@@ -139,7 +139,7 @@ public final class RecordEncoder {
     }
 
     private ByteBuffer buffer(int bytes) {
-        if (room.capacity() < bytes) room = ByteBuffer.allocateDirect(bytes);
-        return room.clear();
+        if (scratch.capacity() < bytes) scratch = ByteBuffer.allocateDirect(bytes);
+        return scratch.clear();
     }
 }

@@ -31,33 +31,33 @@ final class RecordParser {
         return fields;
     }
 
-    void header(long keyBits, int bodyBytes) throws DamagedRecordException {
+    void header(long keyBits, int bodyBytes) throws CorruptRecordException {
         if (bodyBytes < 0) throw new IllegalArgumentException("negative body length " + bodyBytes);
-        if (buffer.limit() < NeedleHeader.BYTES) throw damage("unexpected end of file inside the header");
+        if (buffer.limit() < NeedleHeader.BYTES) throw corruption("unexpected end of file inside the header");
         fields.cookie = NeedleHeader.cookieBits(buffer, 0);
         fields.key = NeedleHeader.keyBits(buffer, 0);
         int found = NeedleHeader.bodyBytes(buffer, 0);
         if (fields.key != keyBits) {
-            throw damage("found key " + Long.toHexString(fields.key) + ", expected " + Long.toHexString(keyBits));
+            throw corruption("found key " + Long.toHexString(fields.key) + ", expected " + Long.toHexString(keyBits));
         }
         if (found != bodyBytes) {
-            throw damage("size mismatch for key " + Long.toHexString(keyBits) + ": body has " + found + " bytes, expected " + bodyBytes);
+            throw corruption("size mismatch for key " + Long.toHexString(keyBits) + ": body has " + found + " bytes, expected " + bodyBytes);
         }
     }
 
     /** Reads the data length and returns the position of the data. */
-    int data(int bodyBytes) throws DamagedRecordException {
+    int data(int bodyBytes) throws CorruptRecordException {
         if (!version.hasMetadata()) {
             fields.dataBytes = bodyBytes;
             return NeedleHeader.BYTES;
         }
         if (bodyBytes < Integer.BYTES || buffer.limit() < NeedleRecord.DATA_AT) {
-            throw damage("a body of " + bodyBytes + " bytes is too short to hold the data length");
+            throw corruption("a body of " + bodyBytes + " bytes is too short to hold the data length");
         }
         int dataBytes = buffer.getInt(NeedleHeader.BYTES);
         // No writer stores a body without data, but zeros left by a power loss look like one with a valid checksum.
         if (dataBytes <= 0 || dataBytes > bodyBytes - Integer.BYTES) {
-            throw damage("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
+            throw corruption("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
         }
         fields.dataBytes = dataBytes;
         return NeedleRecord.DATA_AT;
@@ -67,35 +67,35 @@ final class RecordParser {
      * Reads the flags and the fields they indicate. A field that would start at the end of the body is treated as
      * absent.
      */
-    void metadata(int from, int end) throws DamagedRecordException {
+    void metadata(int from, int end) throws CorruptRecordException {
         int at = from;
         if (at < end) fields.flags = buffer.get(at++) & 0xff;
         int flags = fields.flags;
         if ((flags & NeedleFlags.NAME) != 0 && at < end) {
             fields.nameBytes = buffer.get(at++) & 0xff;
             fields.nameAt = at;
-            at = inside(at + fields.nameBytes, end, "name");
+            at = checkBounds(at + fields.nameBytes, end, "name");
         }
         if ((flags & NeedleFlags.MIME) != 0 && at < end) {
             fields.mimeBytes = buffer.get(at++) & 0xff;
             fields.mimeAt = at;
-            at = inside(at + fields.mimeBytes, end, "MIME type");
+            at = checkBounds(at + fields.mimeBytes, end, "MIME type");
         }
         if ((flags & NeedleFlags.LAST_MODIFIED) != 0 && at < end) {
-            int after = inside(at + LAST_MODIFIED_BYTES, end, "modification time");
+            int after = checkBounds(at + LAST_MODIFIED_BYTES, end, "modification time");
             fields.lastModifiedEpochSeconds = (buffer.get(at) & 0xffL) << 32 | Integer.toUnsignedLong(buffer.getInt(at + 1));
             at = after;
         }
         if ((flags & NeedleFlags.TTL) != 0 && at < end) {
-            int after = inside(at + TTL_BYTES, end, "TTL");
+            int after = checkBounds(at + TTL_BYTES, end, "TTL");
             fields.ttl = Ttl.fromBytes(buffer.get(at), buffer.get(at + 1));
             at = after;
         }
         if ((flags & NeedleFlags.PAIRS) != 0 && at < end) {
-            int start = inside(at + Short.BYTES, end, "pairs");
+            int start = checkBounds(at + Short.BYTES, end, "pairs");
             fields.pairsBytes = buffer.getShort(at) & 0xffff;
             fields.pairsAt = start;
-            inside(start + fields.pairsBytes, end, "pairs");
+            checkBounds(start + fields.pairsBytes, end, "pairs");
         }
     }
 
@@ -104,12 +104,12 @@ final class RecordParser {
         if (version.hasTimestamp()) fields.appendEpochNanos = buffer.getLong(at + Integer.BYTES);
     }
 
-    DamagedRecordException damage(String problem) {
-        return new DamagedRecordException(file, offset, problem);
+    CorruptRecordException corruption(String problem) {
+        return new CorruptRecordException(file, offset, problem);
     }
 
-    private int inside(int at, int end, String field) throws DamagedRecordException {
-        if (at > end) throw damage(field + " field of key " + Long.toHexString(fields.key) + " extends past the end of the body");
+    private int checkBounds(int at, int end, String field) throws CorruptRecordException {
+        if (at > end) throw corruption(field + " field of key " + Long.toHexString(fields.key) + " extends past the end of the body");
         return at;
     }
 }

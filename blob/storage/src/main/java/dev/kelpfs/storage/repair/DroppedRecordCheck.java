@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DroppedRecordCheck implements AutoCloseable {
     /** Maximum number of rows that may mismatch their records before the index is considered unusable for a vacuum. */
-    private static final int MAX_MISFITS = 10_000;
+    private static final int MAX_MISMATCHES = 10_000;
     private static final int PAGE_BYTES = 4096;
     /** The largest record offset that a row can represent. Delete markers may be located beyond it. */
     private static final long LAST_OFFSET = IndexEntry.OFFSET_LIMIT_BYTES - RecordVersion.UNIT_BYTES;
@@ -39,7 +39,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
     private final RecordVersion version;
     private final NeedleIndex index;
     private final long datEnd;
-    private final Reading reading;
+    private final ReadListener readListener;
     private final KeyEvidence evidence;
     private final ByteBuffer headers = ByteBuffer.allocateDirect(PAGE_BYTES + NeedleHeader.BYTES).limit(0);
     private long headersAt;
@@ -55,14 +55,14 @@ public final class DroppedRecordCheck implements AutoCloseable {
      */
     private final Map<Long, Integer> rowBodyBytes = new HashMap<>();
     private final List<Mismatch> deletions = new ArrayList<>();
-    private long misfits;
-    private @Nullable Mismatch excessMisfit;
+    private long mismatchCount;
+    private @Nullable Mismatch excessMismatch;
 
-    private record Mismatch(long keyBits, long offset, String what) {}
+    private record Mismatch(long keyBits, long offset, String description) {}
 
     /** Called with the number of bytes read. May block, or abort the check by throwing. */
     @FunctionalInterface
-    public interface Reading {
+    public interface ReadListener {
         void read(long bytes) throws IOException;
     }
 
@@ -85,14 +85,14 @@ public final class DroppedRecordCheck implements AutoCloseable {
      *     ones
      */
     public DroppedRecordCheck(
-            DiskFile dat, RecordVersion version, NeedleIndex index, VolumeFiles files, long firstRecordAt, long datEnd, Reading reading)
+            DiskFile dat, RecordVersion version, NeedleIndex index, VolumeFiles files, long firstRecordAt, long datEnd, ReadListener readListener)
             throws IOException {
         this.dat = dat;
         this.files = files;
         this.version = version;
         this.index = index;
         this.datEnd = Math.min(datEnd, dat.size());
-        this.reading = reading;
+        this.readListener = readListener;
         this.evidence = new KeyEvidence(dat, version);
         this.coveredEnd = firstRecordAt;
     }
@@ -116,23 +116,23 @@ public final class DroppedRecordCheck implements AutoCloseable {
         // Marker offsets wrap around to 0 beyond the largest offset that a row can represent.
         NeedleHeader beyondLimit = deletion ? header(offset + IndexEntry.OFFSET_LIMIT_BYTES) : null;
         if (beyondLimit != null && beyondLimit.key().bits() == keyBits && beyondLimit.bodyBytes() == 0) return;
-        if (header != null && misfits < MAX_MISFITS && isKeyDamaged(keyBits, entry, header)) {
+        if (header != null && mismatchCount < MAX_MISMATCHES && isKeyCorrupt(keyBits, entry, header)) {
             coverBytes(offset, version.recordBytes(header.bodyBytes()));
             return;
         }
         String actual = header == null ? "is past the end of the file" : "has key " + header.key();
-        Mismatch misfit = new Mismatch(keyBits, offset, files.dat() + " at offset " + offset + " " + actual + ", but the index has " + (deletion ? "a deletion of key " : "key ") + Long.toHexString(keyBits) + " there");
-        if (misfits++ == MAX_MISFITS) excessMisfit = misfit;
-        if (misfits > MAX_MISFITS) return;
+        Mismatch mismatch = new Mismatch(keyBits, offset, files.dat() + " at offset " + offset + " " + actual + ", but the index has " + (deletion ? "a deletion of key " : "key ") + Long.toHexString(keyBits) + " there");
+        if (mismatchCount++ == MAX_MISMATCHES) excessMismatch = mismatch;
+        if (mismatchCount > MAX_MISMATCHES) return;
         rowBodyBytes.put(offset, bodyBytes);
-        if (deletion) deletions.add(misfit);
+        if (deletion) deletions.add(mismatch);
     }
 
     /**
      * Returns whether other records of the two keys show that the row is correct and the key in the record header is
      * corrupt.
      */
-    private boolean isKeyDamaged(long keyBits, long entry, NeedleHeader header) throws IOException {
+    private boolean isKeyCorrupt(long keyBits, long entry, NeedleHeader header) throws IOException {
         KeyMismatch mismatch = IndexCheck.mismatch(keyBits, entry, header);
         if (!evidence.isSimilar(entry, mismatch.headerEntry) || header.key().bits() == keyBits) return false;
         mismatch.loadOtherRecords(index.find(keyBits), index.find(header.key().bits()));
@@ -157,11 +157,11 @@ public final class DroppedRecordCheck implements AutoCloseable {
             boolean hasOtherMarker = found != null && isMarker(found.find(each.keyBits()));
             if (!IndexEntry.isLive(index.find(each.keyBits())) && !hasOtherMarker) report(each, findings);
         }
-        if (excessMisfit != null) report(excessMisfit, findings);
+        if (excessMismatch != null) report(excessMismatch, findings);
     }
 
-    private void report(Mismatch misfit, Findings findings) throws IOException {
-        findings.found(misfit.keyBits(), misfit.what() + "; either " + files.idx() + " or the record is corrupt. Stop the server, then run weed fix to rebuild the index from the" + " records, or weed compact -dropUnreadable to trust the index");
+    private void report(Mismatch mismatch, Findings findings) throws IOException {
+        findings.found(mismatch.keyBits(), mismatch.description() + "; either " + files.idx() + " or the record is corrupt. Stop the server, then run weed fix to rebuild the index from the" + " records, or weed compact -dropUnreadable to trust the index");
     }
 
     private void markSuperseded(NeedleIndex records, DiskFile idx, long rows) throws IOException {
@@ -172,7 +172,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
     }
 
     private void contradiction(long keyBits, long record, List<Mismatch> contradictions) {
-        if (record == SUPERSEDED || contradictions.size() > MAX_MISFITS) return;
+        if (record == SUPERSEDED || contradictions.size() > MAX_MISMATCHES) return;
         long now = index.find(keyBits);
         long offset = IndexEntry.offset(record);
         String key = Long.toHexString(keyBits);
@@ -203,18 +203,18 @@ public final class DroppedRecordCheck implements AutoCloseable {
         new RecordWalk(dat, files.dat(), version, Math.min(to, datEnd), _ -> true).walk(from, 0, true, new RecordWalk.Visitor() {
             @Override
             public void record(RecordWalk.Found record) throws IOException {
-                reading.read(record.end(version) - record.offset());
+                readListener.read(record.end(version) - record.offset());
                 note(record);
             }
 
             @Override
-            public void damaged(RecordWalk.Found record) throws IOException {
-                reading.read(record.end(version) - record.offset());
+            public void corrupt(RecordWalk.Found record) throws IOException {
+                readListener.read(record.end(version) - record.offset());
             }
 
             @Override
             public void gap(long start, long gapEnd) throws IOException {
-                reading.read(gapEnd - start);
+                readListener.read(gapEnd - start);
             }
         });
     }
@@ -246,7 +246,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
             headers.clear().limit((int) (end - offset));
             RecordReader.readFully(dat, files.dat(), headers, offset, offset);
             headers.flip();
-            reading.read(headers.limit());
+            readListener.read(headers.limit());
         }
         return NeedleHeader.decode(headers, (int) (offset - headersAt));
     }

@@ -28,12 +28,12 @@ public enum EmptyRecord {
     public static EmptyRecord of(ByteBuffer record, RecordVersion version) {
         int tailAt = NeedleHeader.BYTES;
         int paddingAt = (int) version.recordBytes(0) - Integer.BYTES;
-        boolean timed = version == RecordVersion.V3;
-        if (timed && record.getLong(tailAt + Integer.BYTES) == 0) return TORN;
+        boolean hasTimestamp = version == RecordVersion.V3;
+        if (hasTimestamp && record.getLong(tailAt + Integer.BYTES) == 0) return TORN;
         boolean marked = record.limit() >= paddingAt + Integer.BYTES && record.getInt(paddingAt) == RecordEncoder.LIVE_EMPTY_MARK;
         if (marked) return LIVE_EMPTY;
         if (record.getInt(tailAt) != 0) return DELETION;
-        boolean ownMarker = !timed && NeedleHeader.decode(record, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
+        boolean ownMarker = !hasTimestamp && NeedleHeader.decode(record, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
         return ownMarker ? DELETION : EITHER;
     }
 }

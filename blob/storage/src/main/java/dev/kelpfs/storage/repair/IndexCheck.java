@@ -4,7 +4,7 @@ import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.NeedleIndex;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
@@ -28,8 +28,8 @@ public final class IndexCheck {
     private final RecordVersion version;
     private final NeedleIndex index;
     private final ByteBuffer start;
-    private boolean indexDamaged;
-    private Optional<String> contradiction = Optional.empty();
+    private boolean indexCorrupt;
+    private Optional<String> conflict = Optional.empty();
     private final List<KeyMismatch> mismatches = new ArrayList<>();
 
     IndexCheck(DiskFile dat, Path path, RecordVersion version, NeedleIndex index) {
@@ -50,20 +50,20 @@ public final class IndexCheck {
     }
 
     /** Returns whether the index file must be rebuilt. */
-    public boolean isIndexDamaged() {
-        return indexDamaged;
+    public boolean isIndexCorrupt() {
+        return indexCorrupt;
     }
 
     /** Returns a human-readable description of the conflict found, if any. */
-    public Optional<String> contradiction() {
-        return contradiction;
+    public Optional<String> conflict() {
+        return conflict;
     }
 
     void compare(RowSamples rows) throws IOException {
-        for (int i = 0; i < rows.count() && !indexDamaged; i++) compare(rows.keyBits(i), rows.entry(i), rows.inLine(i));
+        for (int i = 0; i < rows.count() && !indexCorrupt; i++) compare(rows.keyBits(i), rows.entry(i), rows.contiguous(i));
     }
 
-    private void compare(long keyBits, long entry, boolean inLine) throws IOException {
+    private void compare(long keyBits, long entry, boolean contiguous) throws IOException {
         long offset = IndexEntry.offset(entry);
         start.clear();
         while (start.hasRemaining()) {
@@ -74,34 +74,34 @@ public final class IndexCheck {
         NeedleHeader header = NeedleHeader.decode(start, 0);
         int bodyBytes = IndexEntry.bodyBytes(entry);
         if (header.key().bits() == keyBits && header.bodyBytes() == Math.max(0, bodyBytes)) {
-            if (bodyBytes == 0 && !mayBeLive(inLine)) indexDamaged = true;
+            if (bodyBytes == 0 && !mayBeLive(contiguous)) indexCorrupt = true;
         } else if (mismatch(keyBits, entry, header).wasUndecided() && header.key().bits() != keyBits) {
-            contradicts(keyBits, entry, header, offset);
-        } else if (inLine && !isGoodOfOtherLength(keyBits, bodyBytes, header, offset)) {
-            contradicts(keyBits, entry, header, offset);
+            recordConflict(keyBits, entry, header, offset);
+        } else if (contiguous && !isValidWithOtherLength(keyBits, bodyBytes, header, offset)) {
+            recordConflict(keyBits, entry, header, offset);
         } else {
-            indexDamaged = true;
+            indexCorrupt = true;
         }
     }
 
     // A row that lost the last byte of its length is still contiguous if both lengths give the same record size. The
     // checksum's position depends on the length, so the record itself shows which one is correct.
-    private boolean isGoodOfOtherLength(long keyBits, int bodyBytes, NeedleHeader header, long offset) throws IOException {
+    private boolean isValidWithOtherLength(long keyBits, int bodyBytes, NeedleHeader header, long offset) throws IOException {
         if (bodyBytes < 0 || header.key().bits() != keyBits || header.bodyBytes() <= 0) return false;
         try {
             RecordReader.verify(dat, path, version, offset, keyBits, header.bodyBytes());
             return true;
-        } catch (DamagedRecordException damaged) {
+        } catch (CorruptRecordException corrupt) {
             return false;
         }
     }
 
     // A torn deletion row looks like the row of an empty file. So does a row whose length was torn off, but then the
     // record does not end where the next one starts.
-    private boolean mayBeLive(boolean inLine) {
+    private boolean mayBeLive(boolean contiguous) {
         return switch (EmptyRecord.of(start.flip(), version)) {
             case LIVE_EMPTY -> true;
-            case EITHER -> inLine || version == RecordVersion.V3;
+            case EITHER -> contiguous || version == RecordVersion.V3;
             case DELETION, TORN -> false;
         };
     }
@@ -113,28 +113,28 @@ public final class IndexCheck {
         return new KeyMismatch(keyBits, entry, header.key().bits(), headerEntry, 0);
     }
 
-    private void contradicts(long keyBits, long entry, NeedleHeader header, long offset) {
+    private void recordConflict(long keyBits, long entry, NeedleHeader header, long offset) {
         boolean known = mismatches.stream().anyMatch(each -> each.rowKey == keyBits && each.offset() == offset);
         if (known) return;
-        boolean sameRoom = version.recordBytes(header.bodyBytes()) == version.recordBytes(IndexEntry.bodyBytes(entry));
+        boolean sameSize = version.recordBytes(header.bodyBytes()) == version.recordBytes(IndexEntry.bodyBytes(entry));
         KeyMismatch mismatch = mismatch(keyBits, entry, header);
-        boolean ofKeys = header.key().bits() != keyBits && (sameRoom || mismatch.wasUndecided());
-        if (ofKeys && mismatches.size() < KeyMismatch.MAX_EXAMINED) {
+        boolean isKeyMismatch = header.key().bits() != keyBits && (sameSize || mismatch.wasUndecided());
+        if (isKeyMismatch && mismatches.size() < KeyMismatch.MAX_EXAMINED) {
             mismatches.add(mismatch);
             return;
         }
         markUnreadable(mismatch);
         String lost = header.key().bits() == keyBits ? "the key is unreadable" : "both keys are unreadable";
-        addContradiction("the record at offset " + offset + " has key " + header.key() + " and " + header.bodyBytes() + " bytes, but the index has key " + Long.toHexString(keyBits) + " and " + IndexEntry.bodyBytes(entry) + " bytes; " + lost);
+        addConflict("the record at offset " + offset + " has key " + header.key() + " and " + header.bodyBytes() + " bytes, but the index has key " + Long.toHexString(keyBits) + " and " + IndexEntry.bodyBytes(entry) + " bytes; " + lost);
     }
 
-    private void addContradiction(String problem) {
-        if (contradiction.isEmpty()) contradiction = Optional.of(problem);
+    private void addConflict(String problem) {
+        if (conflict.isEmpty()) conflict = Optional.of(problem);
     }
 
     /** Resolves the cases that {@link #compare} left open. Call once, at the end. */
     void decide(DiskFile idx) throws IOException {
-        if (indexDamaged) return;
+        if (indexCorrupt) return;
         KeyMismatch.loadOtherRecords(mismatches, idx);
         KeyEvidence evidence = new KeyEvidence(dat, version);
         for (KeyMismatch each : mismatches) decide(each, each.verdict(evidence));
@@ -152,14 +152,14 @@ public final class IndexCheck {
                 if (needed) index.put(each.rowKey, each.unreadable());
                 if (isLast(each)) index.put(each.headerKey, each.headerEntry);
                 // Rebuilding the index restores the correct row, and nothing else needs repair.
-                if (!each.wasUndecided() && (verdict == KeyMismatch.Verdict.HEADER || !needed)) indexDamaged = true;
+                if (!each.wasUndecided() && (verdict == KeyMismatch.Verdict.HEADER || !needed)) indexCorrupt = true;
             }
             case NEITHER -> {
                 if (!needed && !isLast(each)) return;
                 markUnreadable(each);
             }
         }
-        addContradiction(each.describe(verdict));
+        addConflict(each.describe(verdict));
     }
 
     private void markUnreadable(KeyMismatch each) {

@@ -4,7 +4,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.ReadOnlyDat;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
@@ -43,7 +43,7 @@ public final class IndexFix {
      * @param allowCorruption whether to rebuild even if parts of the data file are corrupt; a corrupt record keeps its
      *     row if its key is known
      */
-    public record Options(boolean withDeletions, boolean despiteDamage) {}
+    public record Options(boolean withDeletions, boolean allowCorruption) {}
 
     /**
      * The findings of a rebuild.
@@ -59,9 +59,9 @@ public final class IndexFix {
      *     truncates them and saves them to a file
      */
     public record Findings(
-            long rows, long liveNeedles, long deadRecords, long guesses, long damages, List<String> told, long tornBytes) {
+            long rows, long liveNeedles, long deadRecords, long guesses, long corruptions, List<String> messages, long tornBytes) {
         public Findings {
-            told = List.copyOf(told);
+            messages = List.copyOf(messages);
         }
     }
 
@@ -71,7 +71,7 @@ public final class IndexFix {
         record Rebuilt(Findings findings) implements Result {}
 
         /** The data file is corrupt and the options do not allow that. The old index file is still in place. */
-        record Damaged(Findings findings) implements Result {}
+        record Corrupt(Findings findings) implements Result {}
     }
 
     /**
@@ -93,8 +93,8 @@ public final class IndexFix {
             VolumeCounters counters = new VolumeCounters();
             try (DiskFile staged = disk.open(files.stagedIdx(), Open.READ_WRITE)) {
                 new IndexReplay(index, counters, dat.version(), dat.file().size()).run(staged, staged.size() / IndexRow.BYTES);
-                if (report.damages() > 0 && !options.despiteDamage()) {
-                    return new Result.Damaged(findings(report.rows(), index, counters, report));
+                if (report.corruptions() > 0 && !options.allowCorruption()) {
+                    return new Result.Corrupt(findings(report.rows(), index, counters, report));
                 }
                 long rows = options.withDeletions() ? report.rows() : keepLive(staged, index);
                 Findings findings = findings(rows, index, counters, report);
@@ -112,7 +112,7 @@ public final class IndexFix {
         index.forEach((_, entry) -> {
             if (IndexEntry.isLive(entry)) live[0]++;
         });
-        return new Findings(rows, live[0], counters.puts() - live[0], report.guesses(), report.damages(), report.messages(),
+        return new Findings(rows, live[0], counters.puts() - live[0], report.guesses(), report.corruptions(), report.messages(),
                 report.tornBytes());
     }
 

@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
-    private static final long OBSERVED_BYTES = 1 << 20;
+    private static final long PROGRESS_INTERVAL_BYTES = 1 << 20;
 
     private final DiskFile out;
     private final ScanObserver observer;
@@ -65,7 +65,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             Disk disk, VolumeFiles files, DiskFile dat, RecordVersion version, long firstRecordAt) throws IOException {
         RebuildReport report = stage(disk, files, dat, version, firstRecordAt, _ -> {});
         install(disk, files);
-        return report.firstDamage();
+        return report.firstCorruption();
     }
 
     /**
@@ -83,7 +83,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         try (DiskFile out = disk.open(staged, Open.CREATE_NEW);
                 IndexRebuild rebuild = new IndexRebuild(out, version, dat.size(), !known, observer)) {
             if (known) rebuild.readOldRows(disk, files.idx());
-            new RecordWalk(dat, files.dat(), version, rebuild.datBytes, rebuild::isNamedBodiless)
+            new RecordWalk(dat, files.dat(), version, rebuild.datBytes, rebuild::isIndexedBodiless)
                     .walk(firstRecordAt, 0, true, rebuild);
             for (Map.Entry<Long, Long> row : rebuild.markerless.entrySet()) rebuild.row(row.getKey(), row.getValue());
             rebuild.flush();
@@ -136,7 +136,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         }
     }
 
-    private boolean isNamedBodiless(long offset) {
+    private boolean isIndexedBodiless(long offset) {
         return fromScratch || knownBodiless.find(offset) != IndexEntry.ABSENT;
     }
 
@@ -149,7 +149,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         long offset = found.offset();
         reportProgress(offset);
         boolean ambiguous = found.kind() == RecordWalk.Kind.DELETION_OR_EMPTY;
-        if (ambiguous && !isNamedBodiless(offset)) {
+        if (ambiguous && !isIndexedBodiless(offset)) {
             unknown(found);
             return;
         }
@@ -166,19 +166,19 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private void unknown(RecordWalk.Found found) throws IOException {
         if (found.offset() > lastKnownOffset) return;
         row(found.keyBits(), IndexCheck.unreadable(found.offset(), found.bodyBytes()));
-        report.countDamage("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " has lost its index row and could be an empty file or a deletion");
+        report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " has lost its index row and could be an empty file or a deletion");
     }
 
     // Keep the record's row so that reads fail. Without it, older content for the key would reappear.
     @Override
-    public void damaged(RecordWalk.Found found) throws IOException {
+    public void corrupt(RecordWalk.Found found) throws IOException {
         boolean tornTail = found.end(version) >= datBytes && found.offset() > lastKnownOffset;
         if (tornTail) {
             report.tornTail(datBytes - found.offset());
             return;
         }
         row(found.keyBits(), IndexEntry.of(found.offset(), found.bodyBytes()));
-        report.countDamage("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " failed verification");
+        report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " failed verification");
     }
 
     @Override
@@ -188,12 +188,12 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             report.tornTail(to - from);
             return;
         }
-        report.countDamage("no valid record between offsets " + from + " and " + to);
+        report.countCorruption("no valid record between offsets " + from + " and " + to);
         if (gaps.size() < KeyMismatch.MAX_EXAMINED) gaps.add(new PreviousIndex.Gap(from, to));
     }
 
     private void reportProgress(long offset) {
-        if (offset - reportedAt < OBSERVED_BYTES) return;
+        if (offset - reportedAt < PROGRESS_INTERVAL_BYTES) return;
         reportedAt = offset;
         observer.processed(offset);
     }

@@ -22,7 +22,7 @@ public final class IndexReplay {
     private static final Semaphore LOADERS = new Semaphore(Math.min(MAX_LOADERS, Runtime.getRuntime().availableProcessors()));
 
     /** Loads of at least this many rows use a second CPU if one is idle. */
-    private static final int MANY_ROWS = 100_000;
+    private static final int PARALLEL_LOAD_ROWS = 100_000;
 
     private static final int RECENT_ROWS = 128;
     private static final int MAX_SUSPECTS = 512;
@@ -81,10 +81,10 @@ public final class IndexReplay {
      */
     void run(DiskFile idx, long all) throws IOException {
         if (all == 0) return;
-        int threads = takeThreads(LOADERS, all);
+        int threads = acquirePermits(LOADERS, all);
         try (RowBatch batch = new RowBatch(index, all, threads > 1, this::count)) {
             IndexFile.walk(idx, 0, all, (_, keyBits, entry) -> {
-                if (note(keyBits, entry)) batch.add(keyBits, entry);
+                if (track(keyBits, entry)) batch.add(keyBits, entry);
             });
             rows = all;
         } finally {
@@ -94,9 +94,9 @@ public final class IndexReplay {
     }
 
     /** Waits for one permit. For large loads, also takes a second one if it is free and no other load is waiting. */
-    static int takeThreads(Semaphore free, long rows) {
+    static int acquirePermits(Semaphore free, long rows) {
         free.acquireUninterruptibly();
-        return rows > MANY_ROWS && !free.hasQueuedThreads() && free.tryAcquire() ? 2 : 1;
+        return rows > PARALLEL_LOAD_ROWS && !free.hasQueuedThreads() && free.tryAcquire() ? 2 : 1;
     }
 
     private void count(long keyBits, long entry, long before) {
@@ -108,7 +108,7 @@ public final class IndexReplay {
     }
 
     /** Collects check data for a row, in file order. Returns false if the row is invalid. */
-    private boolean note(long keyBits, long entry) {
+    private boolean track(long keyBits, long entry) {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
         if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || (offset == 0 && bodyBytes != IndexEntry.DELETED_BODY_BYTES)) {
@@ -159,9 +159,9 @@ public final class IndexReplay {
     // A row that is not contiguous with the next may be corrupt, and an empty file's row may be a torn deletion row.
     private void sample(long next) {
         if (previousEntry == 0) return;
-        boolean inLine = previousContinues && previousEnd == next;
-        recent.add(previousKey, previousEntry, inLine);
-        if (!inLine || IndexEntry.bodyBytes(previousEntry) == 0) suspects.add(previousKey, previousEntry, inLine);
+        boolean contiguous = previousContinues && previousEnd == next;
+        recent.add(previousKey, previousEntry, contiguous);
+        if (!contiguous || IndexEntry.bodyBytes(previousEntry) == 0) suspects.add(previousKey, previousEntry, contiguous);
     }
 
     /**
@@ -197,7 +197,7 @@ public final class IndexReplay {
     /** Applies a row that was appended to the file. */
     void added(long keyBits, long entry) {
         rows++;
-        if (note(keyBits, entry)) count(keyBits, entry, index.apply(keyBits, entry));
+        if (track(keyBits, entry)) count(keyBits, entry, index.apply(keyBits, entry));
     }
 
     /** Returns the number of rows in the file. */
@@ -206,7 +206,7 @@ public final class IndexReplay {
     }
 
     /** Returns whether at least one row refers to a record. */
-    public boolean namesRecords() {
+    public boolean hasRecords() {
         return end != 0;
     }
 

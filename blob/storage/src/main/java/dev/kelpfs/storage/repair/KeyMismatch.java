@@ -41,19 +41,19 @@ final class KeyMismatch {
     /** The entry that a row derived from the header would have. */
     final long headerEntry;
     /** The row's position in an index built from the headers. */
-    final long place;
+    final long position;
 
-    private long otherOfRowKey;
-    private long otherOfHeaderKey;
+    private long otherRowKeyEntry;
+    private long otherHeaderKeyEntry;
     private boolean rowKeySuperseded;
     private boolean headerKeySuperseded;
 
-    KeyMismatch(long rowKey, long rowEntry, long headerKey, long headerEntry, long place) {
+    KeyMismatch(long rowKey, long rowEntry, long headerKey, long headerEntry, long position) {
         this.rowKey = rowKey;
         this.rowEntry = rowEntry;
         this.headerKey = headerKey;
         this.headerEntry = headerEntry;
-        this.place = place;
+        this.position = position;
     }
 
     long offset() {
@@ -85,9 +85,9 @@ final class KeyMismatch {
     }
 
     /** Sets the two keys' entries directly from an index, as an alternative to the static {@link #loadOtherRecords}. */
-    void loadOtherRecords(long entryOfRowKey, long entryOfHeaderKey) {
-        otherOfRowKey = entryOfRowKey;
-        otherOfHeaderKey = entryOfHeaderKey;
+    void loadOtherRecords(long rowKeyEntry, long headerKeyEntry) {
+        otherRowKeyEntry = rowKeyEntry;
+        otherHeaderKeyEntry = headerKeyEntry;
     }
 
     /** Finds other records for both keys of each mismatch, in a single pass over an index file. */
@@ -99,8 +99,8 @@ final class KeyMismatch {
             byKey.computeIfAbsent(each.headerKey, _ -> new ArrayList<>()).add(each);
         }
         IndexFile.walk(idx, 0, idx.size() / IndexRow.BYTES, (_, keyBits, entry) -> {
-            List<KeyMismatch> ofKey = byKey.get(keyBits);
-            if (ofKey != null && IndexEntry.offset(entry) != 0) ofKey.forEach(each -> each.addOtherRecord(keyBits, entry));
+            List<KeyMismatch> matching = byKey.get(keyBits);
+            if (matching != null && IndexEntry.offset(entry) != 0) matching.forEach(each -> each.addOtherRecord(keyBits, entry));
         });
     }
 
@@ -109,10 +109,10 @@ final class KeyMismatch {
         boolean isLater = IndexEntry.offset(entry) > offset();
         if (keyBits == rowKey) {
             rowKeySuperseded |= isLater;
-            otherOfRowKey = nearerRecord(otherOfRowKey, entry);
+            otherRowKeyEntry = nearerRecord(otherRowKeyEntry, entry);
         } else {
             headerKeySuperseded |= isLater;
-            otherOfHeaderKey = nearerRecord(otherOfHeaderKey, entry);
+            otherHeaderKeyEntry = nearerRecord(otherHeaderKeyEntry, entry);
         }
     }
 
@@ -130,9 +130,9 @@ final class KeyMismatch {
     Verdict verdict(KeyEvidence evidence) throws IOException {
         if (headerKey == 0) return Verdict.ROW;
         if (rowKey == 0) return Verdict.HEADER;
-        Match header = evidence.compare(offset(), isDeletion(), headerKey, otherOfHeaderKey);
+        Match header = evidence.compare(offset(), isDeletion(), headerKey, otherHeaderKeyEntry);
         if (header == Match.NO) return Verdict.ROW;
-        Match row = evidence.compare(offset(), isDeletion(), rowKey, otherOfRowKey);
+        Match row = evidence.compare(offset(), isDeletion(), rowKey, otherRowKeyEntry);
         if (row == Match.NO) return Verdict.HEADER;
         // A deletion must have something to delete.
         boolean decisive = isDeletion() || (rowKey ^ headerKey) >>> BATCH_BITS != 0;

@@ -115,32 +115,32 @@ final class PreviousIndex {
                 // The scan for the next record skips bodiless records.
                 boolean whole = each.headerKey == 0 && empty && evidence.isLiveEmpty(each.offset(), each.rowKey);
                 // Other empty records cannot be verified, and a torn row looks like the row of an empty file.
-                boolean doubtful = each.headerKey == 0 && empty && !whole;
-                if (each.headerKey == 0) insert(each.place, report);
-                write(each.place, each.rowKey, doubtful ? each.unreadable() : each.headerEntry);
+                boolean unverified = each.headerKey == 0 && empty && !whole;
+                if (each.headerKey == 0) insert(each.position, report);
+                write(each.position, each.rowKey, unverified ? each.unreadable() : each.headerEntry);
                 // The row is enough to restore a deletion.
                 needed &= !each.isDeletion() && !whole;
             }
             case EITHER -> { }
-            case NEITHER -> write(each.place, each.headerKey, each.unreadable());
+            case NEITHER -> write(each.position, each.headerKey, each.unreadable());
         }
         if (needed && verdict != KeyMismatch.Verdict.ROW) {
-            insert(each.place + 1, report);
-            write(each.place + 1, each.rowKey, each.unreadable());
+            insert(each.position + 1, report);
+            write(each.position + 1, each.rowKey, each.unreadable());
         }
         needed |= verdict == KeyMismatch.Verdict.NEITHER && !each.isHeaderSuperseded();
-        if (needed) report.countDamage(each.describe(verdict));
+        if (needed) report.countCorruption(each.describe(verdict));
     }
 
-    private void write(long place, long keyBits, long entry) throws IOException {
+    private void write(long position, long keyBits, long entry) throws IOException {
         ByteBuffer row = ByteBuffer.allocate(IndexRow.BYTES);
         IndexRow.encode(row, keyBits, entry);
-        newIndex.write(row.flip(), place * IndexRow.BYTES);
+        newIndex.write(row.flip(), position * IndexRow.BYTES);
     }
 
     /** Makes space for a row by shifting all subsequent rows by one. */
-    private void insert(long place, RebuildReport report) throws IOException {
-        long start = place * IndexRow.BYTES;
+    private void insert(long position, RebuildReport report) throws IOException {
+        long start = position * IndexRow.BYTES;
         ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, newIndex.size()));
         for (long end = newIndex.size(); end > start; end -= chunk.limit()) {
             chunk.clear().limit((int) Math.min(chunk.capacity(), end - start));

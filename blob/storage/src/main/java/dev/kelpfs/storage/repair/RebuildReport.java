@@ -12,7 +12,7 @@ final class RebuildReport {
     private final List<String> texts = new ArrayList<>();
     private long rows;
     private long guesses;
-    private long damages;
+    private long corruptions;
     private long tornBytes;
 
     void row() {
@@ -23,8 +23,8 @@ final class RebuildReport {
         guesses++;
     }
 
-    void countDamage(String problem) {
-        damages++;
+    void countCorruption(String problem) {
+        corruptions++;
         if (texts.size() < MAX_MESSAGES) texts.add(problem);
     }
 
@@ -43,8 +43,8 @@ final class RebuildReport {
     }
 
     /** Returns the number of regions inside the file without a valid record. */
-    long damages() {
-        return damages;
+    long corruptions() {
+        return corruptions;
     }
 
     /** Returns human-readable descriptions of the first few corrupt regions. */
@@ -52,7 +52,7 @@ final class RebuildReport {
         return List.copyOf(texts);
     }
 
-    Optional<String> firstDamage() {
+    Optional<String> firstCorruption() {
         return texts.stream().findFirst();
     }
 

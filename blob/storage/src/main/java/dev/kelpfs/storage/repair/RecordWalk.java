@@ -2,7 +2,7 @@ package dev.kelpfs.storage.repair;
 
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.RecordReader;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.RecordEncoder;
 import dev.kelpfs.storage.needle.RecordVersion;
@@ -31,8 +31,8 @@ final class RecordWalk {
     private final Path path;
     private final RecordVersion version;
     private final long end;
-    private final LongPredicate named;
-    private final ByteBuffer small;
+    private final LongPredicate indexed;
+    private final ByteBuffer headerBuffer;
     private long lastEpochNanos;
     private boolean ordered;
 
@@ -43,13 +43,13 @@ final class RecordWalk {
      * @param indexed true for offsets at which an index row has a bodiless record, or for all offsets if no index
      *     remains
      */
-    RecordWalk(DiskFile file, Path path, RecordVersion version, long end, LongPredicate named) {
-        this.named = named;
+    RecordWalk(DiskFile file, Path path, RecordVersion version, long end, LongPredicate indexed) {
+        this.indexed = indexed;
         this.file = file;
         this.path = path;
         this.version = version;
         this.end = end;
-        this.small = ByteBuffer.allocate((int) version.recordBytes(0));
+        this.headerBuffer = ByteBuffer.allocate((int) version.recordBytes(0));
     }
 
     enum Kind {
@@ -77,7 +77,7 @@ final class RecordWalk {
         /**
          * Called for a header whose record fails verification. It extends to the next record or the end of the range.
          */
-        void damaged(Found found) throws IOException;
+        void corrupt(Found found) throws IOException;
 
         /** Called for bytes that form no record; {@code to} may be the end of the range. */
         void gap(long from, long to) throws IOException;
@@ -91,8 +91,8 @@ final class RecordWalk {
         long gapFrom = -1;
         while (at < end) {
             Found found = recordAt(at, gapFrom >= 0);
-            Found damagedRecord = found == null ? damagedAt(at, gapFrom >= 0) : null;
-            if (found == null && damagedRecord == null) {
+            Found corruptRecord = found == null ? corruptRecordAt(at, gapFrom >= 0) : null;
+            if (found == null && corruptRecord == null) {
                 if (gapFrom < 0) gapFrom = at;
                 if (!searching) break;
                 at += RecordVersion.UNIT_BYTES;
@@ -104,35 +104,35 @@ final class RecordWalk {
                 visitor.record(found);
                 lastEpochNanos = Math.max(lastEpochNanos, found.appendEpochNanos());
                 at = found.end(version);
-            } else if (damagedRecord != null) {
-                visitor.damaged(damagedRecord);
-                at = damagedRecord.end(version);
+            } else if (corruptRecord != null) {
+                visitor.corrupt(corruptRecord);
+                at = corruptRecord.end(version);
             }
         }
         if (gapFrom >= 0) visitor.gap(gapFrom, end);
     }
 
     // Inside a gap, two invalid records must not confirm each other, so the next record must have a checksum too.
-    private @Nullable Found damagedAt(long at, boolean inGap) throws IOException {
+    private @Nullable Found corruptRecordAt(long at, boolean inGap) throws IOException {
         if (end - at < NeedleHeader.BYTES) return null;
-        small.clear().limit(NeedleHeader.BYTES);
-        RecordReader.readFully(file, path, small, at, at);
-        NeedleHeader header = NeedleHeader.decode(small, 0);
+        headerBuffer.clear().limit(NeedleHeader.BYTES);
+        RecordReader.readFully(file, path, headerBuffer, at, at);
+        NeedleHeader header = NeedleHeader.decode(headerBuffer, 0);
         if (header.key().bits() == 0 || header.bodyBytes() <= 0) return null;
-        Found damagedRecord = new Found(at, header.key().bits(), header.bodyBytes(), Kind.DATA, 0);
-        long next = damagedRecord.end(version);
-        if (next == end) return damagedRecord;
-        return next < end && recordAt(next, inGap) != null ? damagedRecord : null;
+        Found corruptRecord = new Found(at, header.key().bits(), header.bodyBytes(), Kind.DATA, 0);
+        long next = corruptRecord.end(version);
+        if (next == end) return corruptRecord;
+        return next < end && recordAt(next, inGap) != null ? corruptRecord : null;
     }
 
     // Inside a gap, accept only records with a checksum: any 32 bytes could look like a record without one.
     private @Nullable Found recordAt(long at, boolean inGap) throws IOException {
-        int least = (int) version.recordBytes(0);
+        int minBytes = (int) version.recordBytes(0);
         // The last record may be missing some of its padding.
-        if (end - at < least - RecordVersion.UNIT_BYTES) return null;
-        small.clear().limit((int) Math.min(least, end - at));
-        RecordReader.readFully(file, path, small, at, at);
-        NeedleHeader header = NeedleHeader.decode(small, 0);
+        if (end - at < minBytes - RecordVersion.UNIT_BYTES) return null;
+        headerBuffer.clear().limit((int) Math.min(minBytes, end - at));
+        RecordReader.readFully(file, path, headerBuffer, at, at);
+        NeedleHeader header = NeedleHeader.decode(headerBuffer, 0);
         long keyBits = header.key().bits();
         int bodyBytes = header.bodyBytes();
         if (keyBits == 0 || bodyBytes < 0) return null;
@@ -145,15 +145,15 @@ final class RecordWalk {
         try {
             long nanos = RecordReader.verify(file, path, version, at, keyBits, bodyBytes).appendEpochNanos();
             return new Found(at, keyBits, bodyBytes, Kind.DATA, nanos);
-        } catch (DamagedRecordException noRecord) {
+        } catch (CorruptRecordException noRecord) {
             return null;
         }
     }
 
     private @Nullable Found empty(long at, long keyBits, boolean inGap) throws IOException {
         int whole = (int) version.recordBytes(0);
-        if (inGap || small.limit() < whole) return null;
-        Kind kind = switch (EmptyRecord.of(small, version)) {
+        if (inGap || headerBuffer.limit() < whole) return null;
+        Kind kind = switch (EmptyRecord.of(headerBuffer, version)) {
             case LIVE_EMPTY -> Kind.LIVE_EMPTY;
             case DELETION -> Kind.DELETION;
             case EITHER -> Kind.DELETION_OR_EMPTY;
@@ -161,8 +161,8 @@ final class RecordWalk {
         };
         if (kind == null) return null;
         if (version != RecordVersion.V3) return isBodiless(at, kind) ? new Found(at, keyBits, 0, kind, 0) : null;
-        int padding = small.getInt(whole - Integer.BYTES);
-        long nanos = small.getLong(NeedleHeader.BYTES + Integer.BYTES);
+        int padding = headerBuffer.getInt(whole - Integer.BYTES);
+        long nanos = headerBuffer.getLong(NeedleHeader.BYTES + Integer.BYTES);
         if ((padding != 0 && kind != Kind.LIVE_EMPTY) || (ordered && nanos <= lastEpochNanos)) return null;
         return new Found(at, keyBits, 0, kind, nanos);
     }
@@ -171,24 +171,24 @@ final class RecordWalk {
     // can look like one of its records. Such remains, however, are not directly followed by another record.
     private boolean isBodiless(long at, Kind kind) throws IOException {
         if (hasOwnMark(kind)) return true;
-        return named.test(at) && (kind == Kind.DELETION || isFollowed(at + version.recordBytes(0)));
+        return indexed.test(at) && (kind == Kind.DELETION || isFollowed(at + version.recordBytes(0)));
     }
 
     /** Returns whether this is a marked live empty file or, in versions 1 and 2, a marker written by Kelp. */
     private boolean hasOwnMark(Kind kind) {
-        return kind == Kind.LIVE_EMPTY || NeedleHeader.decode(small, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
+        return kind == Kind.LIVE_EMPTY || NeedleHeader.decode(headerBuffer, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
     }
 
     private boolean isFollowed(long at) throws IOException {
-        int least = (int) version.recordBytes(0);
-        if (end - at < least) return at >= end;
-        small.clear();
-        RecordReader.readFully(file, path, small, at, at);
-        NeedleHeader header = NeedleHeader.decode(small, 0);
+        int minBytes = (int) version.recordBytes(0);
+        if (end - at < minBytes) return at >= end;
+        headerBuffer.clear();
+        RecordReader.readFully(file, path, headerBuffer, at, at);
+        NeedleHeader header = NeedleHeader.decode(headerBuffer, 0);
         long keyBits = header.key().bits();
         int bodyBytes = header.bodyBytes();
         if (keyBits == 0 || bodyBytes < 0) return false;
         if (bodyBytes > 0) return at + version.recordBytes(bodyBytes) <= end && withBody(at, keyBits, bodyBytes) != null;
-        return EmptyRecord.of(small, version) == EmptyRecord.LIVE_EMPTY || hasOwnMark(Kind.DELETION) || named.test(at);
+        return EmptyRecord.of(headerBuffer, version) == EmptyRecord.LIVE_EMPTY || hasOwnMark(Kind.DELETION) || indexed.test(at);
     }
 }

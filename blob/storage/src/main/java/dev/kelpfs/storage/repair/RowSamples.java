@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /** A ring buffer of the most recent rows of some kind, kept for later checking. */
 final class RowSamples {
-    private static final int LONGS = 3;
-    private static final int FIRST_ROOM = 8;
+    private static final int LONGS_PER_ROW = 3;
+    private static final int INITIAL_CAPACITY = 8;
 
     /** Grows to full capacity only on demand, which most volumes never need. */
     private long[] ring;
@@ -17,9 +17,9 @@ final class RowSamples {
      *
      * @param capacity must be a power of two
      */
-    RowSamples(int most) {
-        this.mask = most - 1;
-        ring = new long[LONGS * Math.min(most, FIRST_ROOM)];
+    RowSamples(int capacity) {
+        this.mask = capacity - 1;
+        ring = new long[LONGS_PER_ROW * Math.min(capacity, INITIAL_CAPACITY)];
     }
 
     /**
@@ -27,27 +27,27 @@ final class RowSamples {
      *
      * @param contiguous whether the record adjoins the records of the previous and next rows
      */
-    void add(long keyBits, long entry, boolean inLine) {
-        int at = ((int) added++ & mask) * LONGS;
+    void add(long keyBits, long entry, boolean contiguous) {
+        int at = ((int) added++ & mask) * LONGS_PER_ROW;
         if (at == ring.length) ring = Arrays.copyOf(ring, 2 * ring.length);
         ring[at] = keyBits;
         ring[at + 1] = entry;
-        ring[at + 2] = inLine ? 1 : 0;
+        ring[at + 2] = contiguous ? 1 : 0;
     }
 
     int count() {
-        return (int) Math.min(added, ring.length / LONGS);
+        return (int) Math.min(added, ring.length / LONGS_PER_ROW);
     }
 
     long keyBits(int sample) {
-        return ring[sample * LONGS];
+        return ring[sample * LONGS_PER_ROW];
     }
 
     long entry(int sample) {
-        return ring[sample * LONGS + 1];
+        return ring[sample * LONGS_PER_ROW + 1];
     }
 
-    boolean inLine(int sample) {
-        return ring[sample * LONGS + 2] == 1;
+    boolean contiguous(int sample) {
+        return ring[sample * LONGS_PER_ROW + 2] == 1;
     }
 }

@@ -4,7 +4,7 @@ import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.storage.files.ReadOnlyDat;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public final class ScannedRecord {
     /** Receives a record's data in pieces. Each piece is valid only during the call. */
     @FunctionalInterface
     public interface DataSink {
-        void take(ByteBuffer piece) throws IOException;
+        void accept(ByteBuffer piece) throws IOException;
     }
 
     public NeedleKey key() {
@@ -94,7 +94,7 @@ public final class ScannedRecord {
         for (long at = 0; at < dataBytes; at += piece.limit()) {
             piece.clear().limit((int) Math.min(piece.capacity(), dataBytes - at));
             RecordReader.readFully(dat.file(), path, piece, start + at, offset());
-            sink.take(piece.flip());
+            sink.accept(piece.flip());
         }
     }
 }

@@ -37,8 +37,8 @@ public final class TailRepair implements RecordWalk.Visitor {
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_ROWS * IndexRow.BYTES);
     private final IndexReplay rows;
     private long added;
-    private long goodEnd;
-    private @Nullable Path keptIn;
+    private long validEnd;
+    private @Nullable Path savedTo;
 
     /**
      * Creates the repair.
@@ -66,17 +66,17 @@ public final class TailRepair implements RecordWalk.Visitor {
             return from;
         }
         if (size == from) return from;
-        goodEnd = from;
+        validEnd = from;
         new RecordWalk(dat, files.dat(), version, size, _ -> false).walk(from, lastEpochNanos, false, this);
-        if (size < goodEnd) pad(size, goodEnd);
-        if (size > goodEnd) cut(goodEnd, size);
+        if (size < validEnd) pad(size, validEnd);
+        if (size > validEnd) truncate(validEnd, size);
         if (added > 0) {
             writeRows();
             idx.sync();
             LOG.warn("{}: indexed {} complete records that were missing from the index", files.dat(), added);
         }
-        if (keptIn != null) LOG.warn("{}: truncated an incomplete record of {} bytes from the end of the data file and saved it to {}", files.dat(), size - goodEnd, keptIn);
-        return goodEnd;
+        if (savedTo != null) LOG.warn("{}: truncated an incomplete record of {} bytes from the end of the data file and saved it to {}", files.dat(), size - validEnd, savedTo);
+        return validEnd;
     }
 
     @Override
@@ -89,11 +89,11 @@ public final class TailRepair implements RecordWalk.Visitor {
             case DELETION, DELETION_OR_EMPTY -> IndexEntry.DELETED_BODY_BYTES;
         }));
         added++;
-        goodEnd = found.end(version);
+        validEnd = found.end(version);
     }
 
     @Override
-    public void damaged(RecordWalk.Found found) {
+    public void corrupt(RecordWalk.Found found) {
         // The record was never acknowledged. It remains as a gap if valid records follow, and is truncated otherwise.
     }
 
@@ -108,8 +108,8 @@ public final class TailRepair implements RecordWalk.Visitor {
         dat.write(ByteBuffer.allocate((int) (end - size)), size);
     }
 
-    private void cut(long from, long to) throws IOException {
-        Path kept = freeName(from);
+    private void truncate(long from, long to) throws IOException {
+        Path kept = unusedName(from);
         try (DiskFile copy = disk.open(kept, Open.CREATE_NEW)) {
             ByteBuffer piece = ByteBuffer.allocate((int) Math.min(COPY_BYTES, to - from));
             for (long at = from; at < to; at += piece.limit()) {
@@ -129,14 +129,14 @@ public final class TailRepair implements RecordWalk.Visitor {
         disk.syncDirectory(files.dataDirectory());
         dat.truncate(from);
         dat.sync();
-        keptIn = kept;
+        savedTo = kept;
     }
 
     // Keep the files from earlier repairs at the same offset, up to a limit.
-    private Path freeName(long from) throws IOException {
-        Path name = files.cutTail(from);
+    private Path unusedName(long from) throws IOException {
+        Path name = files.truncatedTail(from);
         for (int i = 1; i < MAX_KEPT_PER_OFFSET && disk.exists(name); i++) {
-            name = name.resolveSibling(files.cutTail(from).getFileName() + "." + i);
+            name = name.resolveSibling(files.truncatedTail(from).getFileName() + "." + i);
         }
         disk.delete(name);
         return name;

@@ -4,7 +4,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.ReadOnlyDat;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.index.IndexEntry;
@@ -28,13 +28,13 @@ public final class VolumeScan implements AutoCloseable {
     private final VolumeFiles files;
     private final ReadOnlyDat dat;
     private final LoadedIndex loaded;
-    private final Optional<String> contradiction;
+    private final Optional<String> conflict;
 
-    private VolumeScan(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded, Optional<String> contradiction) {
+    private VolumeScan(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded, Optional<String> conflict) {
         this.files = files;
         this.dat = dat;
         this.loaded = loaded;
-        this.contradiction = contradiction;
+        this.conflict = conflict;
     }
 
     /**
@@ -48,9 +48,9 @@ public final class VolumeScan implements AutoCloseable {
         ReadOnlyDat dat = ReadOnlyDat.open(disk, files);
         LoadedIndex loaded = null;
         try {
-            refuseMissing(disk, files.idx());
+            requireIndexFile(disk, files.idx());
             loaded = LoadedIndex.load(disk, random, files, dat.version(), dat.file().size(), false);
-            return new VolumeScan(files, dat, loaded, refuseDamaged(files, dat, loaded));
+            return new VolumeScan(files, dat, loaded, checkIndex(files, dat, loaded));
         } catch (IOException | RuntimeException failed) {
             if (loaded != null) loaded.close();
             dat.close();
@@ -58,21 +58,21 @@ public final class VolumeScan implements AutoCloseable {
         }
     }
 
-    private static void refuseMissing(Disk disk, Path idx) throws RefusedVolumeException {
-        if (!disk.exists(idx)) throw new RefusedVolumeException(idx + " is missing; run weed fix to rebuild it from the data file");
+    private static void requireIndexFile(Disk disk, Path idx) throws VolumeRejectedException {
+        if (!disk.exists(idx)) throw new VolumeRejectedException(idx + " is missing; run weed fix to rebuild it from the data file");
     }
 
     /** Rejects a corrupt index, and returns any conflict between the index and data files. */
-    private static Optional<String> refuseDamaged(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded) throws IOException {
+    private static Optional<String> checkIndex(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded) throws IOException {
         IndexReplay replay = loaded.replay();
         boolean lost = replay.rows() == 0 && dat.file().size() > dat.superblock().firstRecordAt();
         boolean torn = loaded.file().size() % IndexRow.BYTES != 0;
         IndexCheck check = replay.check(dat.file(), files.dat(), loaded.file());
         boolean holes = replay.hasHoles() || replay.lacksFirstRecords(dat.superblock().firstRecordAt());
-        if (lost || torn || holes || check.isIndexDamaged()) {
-            throw new RefusedVolumeException(files.idx() + " is corrupt; run weed fix to rebuild it from the data file");
+        if (lost || torn || holes || check.isIndexCorrupt()) {
+            throw new VolumeRejectedException(files.idx() + " is corrupt; run weed fix to rebuild it from the data file");
         }
-        return check.contradiction();
+        return check.conflict();
     }
 
     /** Called for each record. */
@@ -102,8 +102,8 @@ public final class VolumeScan implements AutoCloseable {
     /** Returns human-readable warnings about problems that may make a scan incomplete. */
     public List<String> warnings() throws IOException {
         List<String> warnings = new ArrayList<>();
-        contradiction.ifPresent(warnings::add);
-        long from = loaded.replay().namesRecords() ? loaded.replay().end() : dat.superblock().firstRecordAt();
+        conflict.ifPresent(warnings::add);
+        long from = loaded.replay().hasRecords() ? loaded.replay().end() : dat.superblock().firstRecordAt();
         long bytes = dat.file().size() - from;
         if (bytes > 0) {
             warnings.add(bytes + " bytes of " + files.dat() + " starting at offset " + from + " are not indexed; run weed fix to index the complete records among them");

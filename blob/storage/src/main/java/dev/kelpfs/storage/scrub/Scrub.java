@@ -36,7 +36,7 @@ public final class Scrub {
      * @throws IOException if a file could not be read for a reason other than corruption
      */
     public ScrubResult run(Volume volume, ScrubDepth depth, long bytesPerSecond, BooleanSupplier cancelled) throws IOException {
-        Optional<PinnedFiles> found = volume.filesInUse();
+        Optional<PinnedFiles> found = volume.pinFiles();
         if (found.isEmpty()) return new ScrubResult.Unmounted();
         try (PinnedFiles files = found.get()) {
             ByteRateLimiter.Checkpoint checkpoint = () -> {

@@ -5,7 +5,7 @@ import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.index.RowsByOffset;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.repair.DroppedRecordCheck;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
@@ -25,7 +25,7 @@ final class ScrubPass {
     private final ByteRateLimiter rate;
     private final ByteRateLimiter.Checkpoint checkpoint;
     private final List<String> details = new ArrayList<>();
-    private final List<Long> damagedKeys = new ArrayList<>();
+    private final List<Long> corruptKeys = new ArrayList<>();
     private long problems;
     private long records;
 
@@ -42,16 +42,16 @@ final class ScrubPass {
 
     ScrubResult run(ScrubDepth depth) throws IOException {
         long rows = Math.min(files.expected().idx(), files.found().idx()) / IndexRow.BYTES;
-        lengths();
+        checkLengths();
         IndexFile.walk(files.idx(), 0, rows, (number, keyBits, entry) -> checkValid(number, keyBits, entry));
         switch (depth) {
             case INDEX -> RowsByOffset.walk(files.idx(), rows, (_, keyBits, entry) -> checkOverlap(keyBits, entry));
             case RECORDS -> records(rows);
         }
-        return new ScrubResult.Scrubbed(records, problems, details, damagedKeys);
+        return new ScrubResult.Scrubbed(records, problems, details, corruptKeys);
     }
 
-    private void lengths() throws IOException {
+    private void checkLengths() throws IOException {
         Lengths expected = files.expected();
         Lengths found = files.found();
         if (found.idx() != expected.idx()) {
@@ -82,9 +82,9 @@ final class ScrubPass {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
         // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
-        boolean unclear = bodyBytes == IndexEntry.DELETED_BODY_BYTES
+        boolean mayHaveWrapped = bodyBytes == IndexEntry.DELETED_BODY_BYTES
                 && offset + IndexEntry.OFFSET_LIMIT_BYTES < files.expected().dat();
-        if (unclear) return;
+        if (mayHaveWrapped) return;
         long end = offset + version.recordBytes(bodyBytes);
         if (offset < previousEnd) {
             problem(files.files().idx() + ": the records for keys " + Long.toHexString(previousKey) + " and " + Long.toHexString(keyBits) + " overlap at offset " + offset);
@@ -98,15 +98,15 @@ final class ScrubPass {
     }
 
     private void records(long rows) throws IOException {
-        DroppedRecordCheck.Reading reading = bytes -> {
+        DroppedRecordCheck.ReadListener reading = bytes -> {
             checkpoint.check();
             rate.acquire(bytes);
         };
         try (DroppedRecordCheck audit = files.checkDroppedRecords(reading)) {
             RowsByOffset.walk(files.idx(), rows, (_, keyBits, entry) -> {
                 checkOverlap(keyBits, entry);
-                boolean good = isValid(keyBits, entry);
-                if (good && IndexEntry.bodyBytes(entry) >= 0) audit.addLive(entry);
+                boolean valid = isValid(keyBits, entry);
+                if (valid && IndexEntry.bodyBytes(entry) >= 0) audit.addLive(entry);
                 else audit.addDead(keyBits, entry);
                 reading.read(version.recordBytes(IndexEntry.bodyBytes(entry)));
             });
@@ -118,10 +118,10 @@ final class ScrubPass {
         try {
             files.verify(keyBits, entry);
             return true;
-        } catch (DamagedRecordException | DeviceErrorException damage) {
+        } catch (CorruptRecordException | DeviceErrorException corruption) {
             boolean dead = IndexEntry.bodyBytes(entry) >= 0 && !files.isLive(keyBits, entry);
-            if (IndexEntry.isLive(entry) && !dead && damagedKeys.size() < MAX_KEYS) damagedKeys.add(keyBits);
-            problem(damage.getMessage() + (dead ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it" : ""));
+            if (IndexEntry.isLive(entry) && !dead && corruptKeys.size() < MAX_KEYS) corruptKeys.add(keyBits);
+            problem(corruption.getMessage() + (dead ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it" : ""));
             return false;
         }
     }

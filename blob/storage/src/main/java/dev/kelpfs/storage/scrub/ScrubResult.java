@@ -12,10 +12,10 @@ public sealed interface ScrubResult {
      * @param details descriptions of the first few problems, with file, offset and key
      * @param corruptKeys keys of live files with corrupt records, at most 10,000
      */
-    record Scrubbed(long files, long problems, List<String> details, List<Long> damagedKeys) implements ScrubResult {
+    record Scrubbed(long files, long problems, List<String> details, List<Long> corruptKeys) implements ScrubResult {
         public Scrubbed {
             details = List.copyOf(details);
-            damagedKeys = List.copyOf(damagedKeys);
+            corruptKeys = List.copyOf(corruptKeys);
         }
     }
 

@@ -8,8 +8,8 @@ import dev.kelpfs.core.Ticker;
  */
 public final class ByteRateLimiter {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
-    private static final long LENIENCE_NANOS = NANOS_PER_SECOND / 10;
-    private static final long MAX_PAUSE_NANOS = NANOS_PER_SECOND / 10;
+    private static final long MAX_BURST_NANOS = NANOS_PER_SECOND / 10;
+    private static final long MAX_SLEEP_NANOS = NANOS_PER_SECOND / 10;
 
     private final long bytesPerSecond;
     private final Ticker ticker;
@@ -40,14 +40,14 @@ public final class ByteRateLimiter {
     public void acquire(long bytes) throws WorkCancelledException {
         if (bytesPerSecond == 0) return;
         long now = ticker.nanos();
-        if (dueNanos - now < -LENIENCE_NANOS) dueNanos = now - LENIENCE_NANOS;
+        if (dueNanos - now < -MAX_BURST_NANOS) dueNanos = now - MAX_BURST_NANOS;
         dueNanos += (long) ((double) bytes / bytesPerSecond * NANOS_PER_SECOND);
         // Very short sleeps have too much overhead.
-        if (dueNanos - now < LENIENCE_NANOS / 10) return;
+        if (dueNanos - now < MAX_BURST_NANOS / 10) return;
         try {
-            for (long left = dueNanos - now; left > 0; left = dueNanos - ticker.nanos()) {
+            for (long remaining = dueNanos - now; remaining > 0; remaining = dueNanos - ticker.nanos()) {
                 checkpoint.check();
-                sleeper.nanos(Math.min(left, MAX_PAUSE_NANOS));
+                sleeper.nanos(Math.min(remaining, MAX_SLEEP_NANOS));
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

@@ -18,7 +18,7 @@ public sealed interface CommitResult {
     record StillRunning() implements CommitResult {}
 
     /** The volume has failed since the compaction. The compacted files are kept until cleanup. */
-    record Refused(String reason) implements CommitResult {}
+    record Rejected(String reason) implements CommitResult {}
 
     /** New writes arrived faster than they could be copied. The compacted files are kept for a retry. */
     record Outpaced(String detail) implements CommitResult {}

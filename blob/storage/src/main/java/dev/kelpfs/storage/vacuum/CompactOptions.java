@@ -22,8 +22,8 @@ public record CompactOptions(long preallocateBytes, long bytesPerSecond, boolean
         return new CompactOptions(bytes, bytesPerSecond, dropUnreadable, evenIfMarked);
     }
 
-    public CompactOptions atMost(long bytesPerSecondBound) {
-        return new CompactOptions(preallocateBytes, bytesPerSecondBound, dropUnreadable, evenIfMarked);
+    public CompactOptions withRateLimit(long limit) {
+        return new CompactOptions(preallocateBytes, limit, dropUnreadable, evenIfMarked);
     }
 
     public CompactOptions droppingUnreadable() {

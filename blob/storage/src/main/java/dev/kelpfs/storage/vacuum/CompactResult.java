@@ -19,7 +19,7 @@ public sealed interface CompactResult {
     record AlreadyRunning() implements CompactResult {}
 
     /** The volume's state does not allow compaction. The reason is human-readable. */
-    record Refused(String reason) implements CompactResult {}
+    record Rejected(String reason) implements CompactResult {}
 
     /** The disk does not have enough free space. The detail is human-readable. */
     record NoSpace(String detail) implements CompactResult {}

@@ -17,17 +17,17 @@ import org.slf4j.LoggerFactory;
 /** The two files that a vacuum writes, and their in-memory index. Writes are buffered. Not thread-safe. */
 final class CompactedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(CompactedFiles.class);
-    private static final int MIN_DAT_PIECE_BYTES = 64 * 1024;
-    private static final int MAX_DAT_PIECE_BYTES = 1 << 20;
-    private static final int IDX_PIECE_BYTES = 16 * 1024;
+    private static final int MIN_DAT_BUFFER_BYTES = 64 * 1024;
+    private static final int MAX_DAT_BUFFER_BYTES = 1 << 20;
+    private static final int IDX_BUFFER_BYTES = 16 * 1024;
 
     private final Disk disk;
     private final VolumeFiles files;
     private DiskFile dat;
     private DiskFile idx;
     private final RewrittenIndex index;
-    private final ByteBuffer datPiece;
-    private final ByteBuffer idxPiece = ByteBuffer.allocateDirect(IDX_PIECE_BYTES);
+    private final ByteBuffer datBuffer;
+    private final ByteBuffer idxBuffer = ByteBuffer.allocateDirect(IDX_BUFFER_BYTES);
     private long datWritten;
     private long idxWritten;
     private long datSynced;
@@ -40,7 +40,7 @@ final class CompactedFiles {
         this.dat = dat;
         this.idx = idx;
         this.index = rewrite.newIndex();
-        this.datPiece = ByteBuffer.allocateDirect(Math.clamp(expectedBytes, MIN_DAT_PIECE_BYTES, MAX_DAT_PIECE_BYTES));
+        this.datBuffer = ByteBuffer.allocateDirect(Math.clamp(expectedBytes, MIN_DAT_BUFFER_BYTES, MAX_DAT_BUFFER_BYTES));
     }
 
     /**
@@ -84,11 +84,11 @@ final class CompactedFiles {
     }
 
     private long datEnd() {
-        return datWritten + datPiece.position();
+        return datWritten + datBuffer.position();
     }
 
     private long idxEnd() {
-        return idxWritten + idxPiece.position();
+        return idxWritten + idxBuffer.position();
     }
 
     /** Returns the number of data file bytes written since the last sync. */
@@ -98,9 +98,9 @@ final class CompactedFiles {
 
     /** Appends to the current record. */
     void write(ByteBuffer bytes) throws IOException {
-        if (bytes.remaining() > datPiece.remaining()) flushDat();
-        if (bytes.remaining() <= datPiece.remaining()) {
-            datPiece.put(bytes);
+        if (bytes.remaining() > datBuffer.remaining()) flushDat();
+        if (bytes.remaining() <= datBuffer.remaining()) {
+            datBuffer.put(bytes);
             return;
         }
         long length = bytes.remaining();
@@ -127,8 +127,8 @@ final class CompactedFiles {
         if (recordStart >= IndexEntry.OFFSET_LIMIT_BYTES) {
             throw new IOException(files.compactedDat() + " has reached " + recordStart + " bytes, the maximum that its index can address");
         }
-        if (idxPiece.remaining() < IndexRow.BYTES) flushIdx();
-        IndexRow.encode(idxPiece, keyBits, entry);
+        if (idxBuffer.remaining() < IndexRow.BYTES) flushIdx();
+        IndexRow.encode(idxBuffer, keyBits, entry);
         recordStart = end;
     }
 
@@ -145,17 +145,17 @@ final class CompactedFiles {
     }
 
     private void flushDat() throws IOException {
-        int bytes = datPiece.flip().remaining();
-        if (bytes > 0) dat.write(datPiece, datWritten);
+        int bytes = datBuffer.flip().remaining();
+        if (bytes > 0) dat.write(datBuffer, datWritten);
         datWritten += bytes;
-        datPiece.clear();
+        datBuffer.clear();
     }
 
     private void flushIdx() throws IOException {
-        int bytes = idxPiece.flip().remaining();
-        if (bytes > 0) idx.write(idxPiece, idxWritten);
+        int bytes = idxBuffer.flip().remaining();
+        if (bytes > 0) idx.write(idxBuffer, idxWritten);
         idxWritten += bytes;
-        idxPiece.clear();
+        idxBuffer.clear();
     }
 
     /** Syncs the contents of both files, but not their directory entries. */

@@ -60,7 +60,7 @@ final class Compaction implements RewriteOwner {
         @Nullable IncrementalCopy catchUp;
         @Nullable RemovedKeys removed;
         /** True if the new files must not be deleted under any circumstances. */
-        boolean keepNames;
+        boolean keepFiles;
 
         Work(VolumeRewrite rewrite) {
             this.rewrite = rewrite;
@@ -79,8 +79,8 @@ final class Compaction implements RewriteOwner {
             return ready || !(result instanceof CompactResult.Compacted) ? result : new CompactResult.Cancelled();
         } catch (WorkCancelledException stopped) {
             return new CompactResult.Cancelled();
-        } catch (UnreadableRecordException damaged) {
-            return new CompactResult.Unreadable(damaged.keyBits(), String.valueOf(damaged.getMessage()));
+        } catch (UnreadableRecordException unreadable) {
+            return new CompactResult.Unreadable(unreadable.keyBits(), String.valueOf(unreadable.getMessage()));
         } catch (DiskFullException full) {
             return new CompactResult.NoSpace(String.valueOf(full.getMessage()));
         } finally {
@@ -94,7 +94,7 @@ final class Compaction implements RewriteOwner {
         current.swap.removeLeftovers();
         Ends start = rewrite.ends();
         LiveRecords.Sum live = LiveRecords.sum(rewrite.index(), start.datEnd(), rewrite.version());
-        Optional<String> tooSmall = lacksSpace(rewrite, live);
+        Optional<String> tooSmall = checkFreeSpace(rewrite, live);
         if (tooSmall.isPresent()) return new CompactResult.NoSpace(tooSmall.get());
         CompactedFiles newFiles = CompactedFiles.create(rewrite, live.bytes(), options.preallocateBytes());
         current.newFiles = newFiles;
@@ -104,14 +104,14 @@ final class Compaction implements RewriteOwner {
         ByteRateLimiter rate = rate();
         // A corrupt volume accepts no writes. Treat its rows that point past the end of the data as live too, so that
         // their loss is reported.
-        long liveEnd = rewrite.volume().readOnly().has(ReadOnlyCause.DAMAGED) ? Long.MAX_VALUE : start.datEnd();
+        long liveEnd = rewrite.volume().readOnly().has(ReadOnlyCause.CORRUPT) ? Long.MAX_VALUE : start.datEnd();
         RemovedKeys removed = RemovedKeys.begin(rewrite);
         current.removed = removed;
         LiveRecordCopy copy = new LiveRecordCopy(rewrite, copier, newFiles.index(), removed, start, liveEnd, options.dropUnreadable());
         copy.run(rate, observer, this::checkStopped);
         removed.addDeleted(rewrite.index());
         newFiles.sync();
-        current.swap.syncNames();
+        current.swap.syncDirectories();
         new CompactionVerifier(rewrite, newFiles, rate, this::checkStopped).run(liveEnd, copy.skipped());
         current.catchUp = new IncrementalCopy(rewrite, source, copier, newFiles, removed, start);
         LOG.info("{}: copied {} needles, reducing {} bytes to {}; skipped {} expired and {} unreadable needles", rewrite.volume(),
@@ -122,7 +122,7 @@ final class Compaction implements RewriteOwner {
     /**
      * Checks for enough free space. Only live data counts, so that deleting files and vacuuming can free a full disk.
      */
-    private Optional<String> lacksSpace(VolumeRewrite rewrite, LiveRecords.Sum live) throws IOException {
+    private Optional<String> checkFreeSpace(VolumeRewrite rewrite, LiveRecords.Sum live) throws IOException {
         DiskSpace space = rewrite.disk().space(rewrite.files().dataDirectory());
         long needed = Math.max(options.preallocateBytes(), live.bytes() + live.records() * IndexRow.BYTES);
         if (space.freeBytes() >= needed) return Optional.empty();
@@ -153,17 +153,17 @@ final class Compaction implements RewriteOwner {
         boolean kept = false;
         try {
             CommitResult result = commit(current);
-            boolean retry = result instanceof CommitResult.Outpaced || result instanceof CommitResult.Refused;
+            boolean retry = result instanceof CommitResult.Outpaced || result instanceof CommitResult.Rejected;
             kept = retry && markReady();
             return result;
         } catch (WorkCancelledException stopped) {
-            return new CommitResult.Refused(current.rewrite.volume() + " is being unmounted");
-        } catch (UnreadableRecordException damaged) {
-            return new CommitResult.Unreadable(damaged.keyBits(), String.valueOf(damaged.getMessage()));
+            return new CommitResult.Rejected(current.rewrite.volume() + " is being unmounted");
+        } catch (UnreadableRecordException unreadable) {
+            return new CommitResult.Unreadable(unreadable.keyBits(), String.valueOf(unreadable.getMessage()));
         } catch (DiskFullException full) {
             return new CommitResult.NoSpace(String.valueOf(full.getMessage()));
         } catch (IncompleteSwapException incomplete) {
-            current.keepNames = true;
+            current.keepFiles = true;
             throw incomplete;
         } finally {
             if (!kept) end(current);
@@ -208,13 +208,13 @@ final class Compaction implements RewriteOwner {
         Volume volume = current.rewrite.volume();
         Ends now = current.rewrite.ends();
         if (catchUp.gapBytes(now) > LAST_ROUND_BYTES) return Optional.empty();
-        Optional<String> failed = Vacuum.damageReason(volume, options);
-        if (failed.isPresent()) return Optional.of(new CommitResult.Refused(failed.get()));
+        Optional<String> failed = Vacuum.failureReason(volume, options);
+        if (failed.isPresent()) return Optional.of(new CommitResult.Rejected(failed.get()));
         catchUp.round(now, unlimited);
         newFiles.sync();
         boolean wasReadOnly = !volume.readOnly().isWritable();
         current.swap.install(newFiles);
-        current.keepNames = true;
+        current.keepFiles = true;
         LOG.info("{}: vacuumed from {} to {} bytes", volume, now.datEnd(), newFiles.ends().datEnd());
         return Optional.of(new CommitResult.Committed(wasReadOnly, newFiles.ends().datEnd(), volume.numbers().revision()));
     }
@@ -241,9 +241,9 @@ final class Compaction implements RewriteOwner {
     /** Deletes files left by an earlier compaction. Call once, instead of compacting. */
     CleanupResult removeOldFiles(VolumeRewrite rewrite) {
         Work current = new Work(rewrite);
-        current.keepNames = rewrite.disk().exists(rewrite.files().compactionCommit());
+        current.keepFiles = rewrite.disk().exists(rewrite.files().compactionCommit());
         end(current);
-        return current.keepNames
+        return current.keepFiles
                 ? new CleanupResult.Committing("commit marker " + rewrite.files().compactionCommit() + " exists, so the vacuum was already committed")
                 : new CleanupResult.Clean();
     }
@@ -266,7 +266,7 @@ final class Compaction implements RewriteOwner {
             current = work;
         }
         if (current == null) throw new IllegalStateException("compaction is ready but has no files");
-        current.keepNames |= leavingFiles;
+        current.keepFiles |= leavingFiles;
         end(current);
         return true;
     }
@@ -302,7 +302,7 @@ final class Compaction implements RewriteOwner {
     private void end(Work current) {
         try {
             if (current.newFiles != null) current.newFiles.close();
-            if (!current.keepNames) current.swap.removeNewFiles();
+            if (!current.keepFiles) current.swap.removeNewFiles();
         } catch (IOException failed) {
             LOG.warn("{}: failed to delete vacuum files; they will be removed by the next vacuum or restart: {}",
                     current.rewrite.volume(), failed.getMessage());

@@ -4,7 +4,7 @@ import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleRecord;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
@@ -35,15 +35,15 @@ final class CompactionVerifier {
      * @param skipped number of live records that were skipped intentionally
      * @throws IOException if verification fails
      */
-    void run(long datEnd, long leftOut) throws IOException {
+    void run(long datEnd, long skipped) throws IOException {
         try {
             IndexFile.walk(copy.idx(), 0, copy.ends().idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> row(keyBits, entry));
-        } catch (DamagedRecordException damage) {
-            throw new IOException("vacuum of " + rewrite.volume() + " failed read-back verification (" + damage.getMessage() + "); the old files remain in use, check the disk", damage);
+        } catch (CorruptRecordException corruption) {
+            throw new IOException("vacuum of " + rewrite.volume() + " failed read-back verification (" + corruption.getMessage() + "); the old files remain in use, check the disk", corruption);
         }
         long missing = LiveRecords.missing(rewrite.index(), copy.index(), datEnd, rewrite.version());
-        if (missing > leftOut) {
-            throw new IOException("vacuum of " + rewrite.volume() + " missed " + (missing - leftOut) + " needles; the old files remain in use");
+        if (missing > skipped) {
+            throw new IOException("vacuum of " + rewrite.volume() + " missed " + (missing - skipped) + " needles; the old files remain in use");
         }
     }
 
@@ -53,7 +53,7 @@ final class CompactionVerifier {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         RecordVersion version = rewrite.version();
         if (copy.index().find(keyBits) != entry) {
-            throw new DamagedRecordException(records.path(), offset, "the row for key " + Long.toHexString(keyBits) + " does not match what was written");
+            throw new CorruptRecordException(records.path(), offset, "the row for key " + Long.toHexString(keyBits) + " does not match what was written");
         }
         if (records.isSmall(bodyBytes)) {
             NeedleRecord.parse(records.record(offset, bodyBytes), version, keyBits, bodyBytes, records.path(), offset);

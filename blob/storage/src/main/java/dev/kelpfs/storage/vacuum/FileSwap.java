@@ -40,7 +40,7 @@ final class FileSwap {
      */
     void removeLeftovers() throws IOException {
         if (disk.exists(files.compactionCommit())) {
-            syncNames();
+            syncDirectories();
             disk.delete(files.compactionCommit());
         }
         disk.syncDirectory(files.dataDirectory());
@@ -54,7 +54,7 @@ final class FileSwap {
     }
 
     /** Syncs both directories. */
-    void syncNames() throws IOException {
+    void syncDirectories() throws IOException {
         disk.syncDirectory(files.dataDirectory());
         if (!files.indexDirectory().equals(files.dataDirectory())) disk.syncDirectory(files.indexDirectory());
     }
@@ -101,14 +101,14 @@ final class FileSwap {
 
     private IncompleteSwapException incompleteSwap(String problem, IOException cause) {
         String message = files.dat() + " " + problem + ", because of a disk error during vacuum (" + cause.getMessage() + "); restart the server on a healthy disk to complete or roll back the vacuum";
-        rewrite.halfDone(message);
+        rewrite.markHalfSwapped(message);
         return new IncompleteSwapException(message, cause);
     }
 
     /** Makes the renames durable, then deletes the marker and the caches derived from the old index. */
     void finish() {
         try {
-            syncNames();
+            syncDirectories();
             for (Path cache : files.indexCaches()) disk.deleteTree(cache);
             disk.delete(files.compactionCommit());
             disk.syncDirectory(files.dataDirectory());

@@ -51,7 +51,7 @@ final class IncrementalCopy {
     void round(Ends to, ByteRateLimiter rate) throws IOException {
         source.limit(to.datEnd());
         IndexFile.walk(rewrite.idx(), done.idxEnd() / IndexRow.BYTES, to.idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> {
-            rewrite.reading(() -> copyRow(keyBits, entry));
+            rewrite.readListener(() -> copyRow(keyBits, entry));
             rate.acquire(rewrite.version().recordBytes(IndexEntry.bodyBytes(entry)));
         });
         done = to;
@@ -61,7 +61,7 @@ final class IncrementalCopy {
         long now = rewrite.index().find(keyBits);
         if (IndexEntry.isLive(entry)) {
             boolean isCurrent = IndexEntry.isLive(now) && IndexEntry.offset(now) == IndexEntry.offset(entry);
-            return isCurrent && copier.copy(keyBits, now, RecordCopier.Choice.ALL);
+            return isCurrent && copier.copy(keyBits, now, RecordCopier.Filter.ALL);
         }
         boolean deleted = !IndexEntry.isLive(now) && IndexEntry.isLive(target.index().find(keyBits));
         if (deleted) copier.copyDeletion(keyBits, entry, rewrite.nowEpochNanos());

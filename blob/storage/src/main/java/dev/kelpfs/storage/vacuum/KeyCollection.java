@@ -5,32 +5,32 @@ import java.util.Optional;
 
 /** A bounded set of distinct keys that discards all of them if it overflows. Not thread-safe. */
 final class KeyCollection {
-    private static final int SMALLEST = 64;
+    private static final int MIN_CAPACITY = 64;
 
-    private final int most;
-    private long[] keys = new long[SMALLEST];
+    private final int maxKeys;
+    private long[] keys = new long[MIN_CAPACITY];
     private int count;
     private boolean isIncomplete;
 
-    KeyCollection(int most) {
-        this.most = most;
+    KeyCollection(int maxKeys) {
+        this.maxKeys = maxKeys;
     }
 
     void add(long keyBits) {
         if (isIncomplete) return;
         if (count == keys.length) {
-            removeRepeated();
-            if (count > most) {
-                giveUp();
+            deduplicate();
+            if (count > maxKeys) {
+                invalidate();
                 return;
             }
-            keys = Arrays.copyOf(keys, Math.max(SMALLEST, 2 * count));
+            keys = Arrays.copyOf(keys, Math.max(MIN_CAPACITY, 2 * count));
         }
         keys[count++] = keyBits;
     }
 
     /** Discards all keys, because an incomplete set is useless. */
-    void giveUp() {
+    void invalidate() {
         isIncomplete = true;
         keys = new long[0];
         count = 0;
@@ -38,11 +38,11 @@ final class KeyCollection {
 
     /** Returns the distinct keys in ascending signed order, or empty if the set is incomplete or overflowed. */
     Optional<long[]> sorted() {
-        removeRepeated();
-        return isIncomplete || count > most ? Optional.empty() : Optional.of(Arrays.copyOf(keys, count));
+        deduplicate();
+        return isIncomplete || count > maxKeys ? Optional.empty() : Optional.of(Arrays.copyOf(keys, count));
     }
 
-    private void removeRepeated() {
+    private void deduplicate() {
         Arrays.sort(keys, 0, count);
         int kept = 0;
         for (int i = 0; i < count; i++) {

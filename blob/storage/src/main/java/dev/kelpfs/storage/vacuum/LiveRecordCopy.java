@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LiveRecordCopy {
     private static final Logger LOG = LoggerFactory.getLogger(LiveRecordCopy.class);
-    private static final long REPORT_BYTES = 1 << 20;
+    private static final long PROGRESS_INTERVAL_BYTES = 1 << 20;
 
     private final VolumeRewrite rewrite;
     private final RecordCopier copier;
@@ -71,21 +71,21 @@ final class LiveRecordCopy {
                 checkpoint.check();
                 // One check is enough: if the row stops being live afterwards, a later row for its key makes the record
                 // dead.
-                if (rewrite.index().find(keyBits) == entry && LiveRecords.counts(entry, liveEnd)) {
-                    rewrite.reading(() -> {
-                        if (LiveRecords.counts(entry, start.datEnd())) audit.addLive(entry);
+                if (rewrite.index().find(keyBits) == entry && LiveRecords.isLiveBefore(entry, liveEnd)) {
+                    rewrite.readListener(() -> {
+                        if (LiveRecords.isLiveBefore(entry, start.datEnd())) audit.addLive(entry);
                         return true;
                     });
                     if (!LiveRecords.isCopied(target, keyBits, entry, rewrite.version())) copy(keyBits, entry, rate, observer);
                 } else {
-                    rewrite.reading(() -> {
+                    rewrite.readListener(() -> {
                         audit.addDead(keyBits, entry);
                         return true;
                     });
                 }
             });
             copyWithoutRow(rate, observer, checkpoint);
-            rewrite.reading(() -> {
+            rewrite.readListener(() -> {
                 audit.finish(rewrite.idx(), rows, (keyBits, detail) -> skip(keyBits, detail, observer));
                 return true;
             });
@@ -100,36 +100,36 @@ final class LiveRecordCopy {
         Set<Long> keys = new HashSet<>();
         rewrite.index().forEach((keyBits, entry) -> {
             boolean copied = LiveRecords.isCopied(target, keyBits, entry, rewrite.version());
-            if (LiveRecords.counts(entry, liveEnd) && !copied && !droppedKeys.contains(keyBits)) keys.add(keyBits);
+            if (LiveRecords.isLiveBefore(entry, liveEnd) && !copied && !droppedKeys.contains(keyBits)) keys.add(keyBits);
         });
         // The pass over the index recounts the expired records.
         expired = 0;
         for (long keyBits : keys) {
             checkpoint.check();
             long entry = rewrite.index().find(keyBits);
-            if (LiveRecords.counts(entry, liveEnd)) copy(keyBits, entry, rate, observer);
+            if (LiveRecords.isLiveBefore(entry, liveEnd)) copy(keyBits, entry, rate, observer);
         }
     }
 
     private void copy(long keyBits, long entry, ByteRateLimiter rate, CompactObserver observer) throws IOException {
         try {
-            boolean taken = rewrite.reading(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
-            if (taken) {
+            boolean wasCopied = rewrite.readListener(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
+            if (wasCopied) {
                 copied++;
             } else {
                 expired++;
                 removed.add(keyBits);
             }
-        } catch (UnreadableRecordException damaged) {
-            if (!dropUnreadable) throw damaged;
-            LOG.warn("{}: dropped key {}: {}", rewrite.volume(), Long.toHexString(keyBits), damaged.getMessage());
-            observer.dropped(keyBits, String.valueOf(damaged.getMessage()));
+        } catch (UnreadableRecordException unreadable) {
+            if (!dropUnreadable) throw unreadable;
+            LOG.warn("{}: dropped key {}: {}", rewrite.volume(), Long.toHexString(keyBits), unreadable.getMessage());
+            observer.dropped(keyBits, String.valueOf(unreadable.getMessage()));
             droppedKeys.add(keyBits);
         }
         long bytes = rewrite.version().recordBytes(IndexEntry.bodyBytes(entry));
         rate.acquire(bytes);
         processed += bytes;
-        if (processed - reported < REPORT_BYTES) return;
+        if (processed - reported < PROGRESS_INTERVAL_BYTES) return;
         reported = processed;
         observer.processed(processed);
     }

@@ -16,7 +16,7 @@ final class LiveRecords {
     record Sum(long records, long bytes) {}
 
     /** Returns whether the entry is a live record that starts before {@code datEnd}. */
-    static boolean counts(long entry, long datEnd) {
+    static boolean isLiveBefore(long entry, long datEnd) {
         return IndexEntry.isLive(entry) && IndexEntry.offset(entry) < datEnd;
     }
 
@@ -24,7 +24,7 @@ final class LiveRecords {
     static Sum sum(NeedleIndex index, long datEnd, RecordVersion version) {
         long[] sum = new long[2];
         index.forEach((_, entry) -> {
-            if (!counts(entry, datEnd)) return;
+            if (!isLiveBefore(entry, datEnd)) return;
             sum[0]++;
             sum[1] += version.recordBytes(IndexEntry.bodyBytes(entry));
         });
@@ -35,7 +35,7 @@ final class LiveRecords {
     static long missing(NeedleIndex index, RewrittenIndex copy, long datEnd, RecordVersion version) {
         long[] missing = new long[1];
         index.forEach((keyBits, entry) -> {
-            if (counts(entry, datEnd) && !isCopied(copy, keyBits, entry, version)) missing[0]++;
+            if (isLiveBefore(entry, datEnd) && !isCopied(copy, keyBits, entry, version)) missing[0]++;
         });
         return missing[0];
     }

@@ -3,7 +3,7 @@ package dev.kelpfs.storage.vacuum;
 import dev.kelpfs.core.Cookie;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.NeedleMetadata;
@@ -32,10 +32,10 @@ final class RecordCopier {
 
     /** Decides from a record's metadata whether to copy it. */
     @FunctionalInterface
-    interface Choice {
-        Choice ALL = _ -> true;
+    interface Filter {
+        Filter ALL = _ -> true;
 
-        boolean takes(NeedleMetadata record);
+        boolean accepts(NeedleMetadata record);
     }
 
     /**
@@ -45,45 +45,45 @@ final class RecordCopier {
      * @return false if the filter excluded it
      * @throws UnreadableRecordException if it is corrupt, in which case the new file is unchanged
      */
-    boolean copy(long keyBits, long entry, Choice choice) throws IOException {
+    boolean copy(long keyBits, long entry, Filter filter) throws IOException {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         long offset = IndexEntry.offset(entry);
         try {
             try {
-                return copy(keyBits, offset, bodyBytes, choice);
-            } catch (DamagedRecordException damage) {
+                return copy(keyBits, offset, bodyBytes, filter);
+            } catch (CorruptRecordException corruption) {
                 int bodyBytesInRecord = RecordReader.bodyBytes(source.file(), source.path(), source.version(), offset, bodyBytes);
-                if (bodyBytesInRecord == bodyBytes) throw damage;
-                return copy(keyBits, offset, bodyBytesInRecord, choice);
+                if (bodyBytesInRecord == bodyBytes) throw corruption;
+                return copy(keyBits, offset, bodyBytesInRecord, filter);
             }
-        } catch (DamagedRecordException damage) {
-            throw new UnreadableRecordException(keyBits, damage);
+        } catch (CorruptRecordException corruption) {
+            throw new UnreadableRecordException(keyBits, corruption);
         }
     }
 
-    private boolean copy(long keyBits, long offset, int bodyBytes, Choice choice) throws IOException {
+    private boolean copy(long keyBits, long offset, int bodyBytes, Filter filter) throws IOException {
         boolean copied = source.isSmall(bodyBytes)
-                ? copySmall(keyBits, offset, bodyBytes, choice)
-                : copyLarge(keyBits, offset, bodyBytes, choice);
+                ? copySmall(keyBits, offset, bodyBytes, filter)
+                : copyLarge(keyBits, offset, bodyBytes, filter);
         if (copied) target.endLive(keyBits, bodyBytes);
         return copied;
     }
 
-    private boolean copySmall(long keyBits, long offset, int bodyBytes, Choice choice) throws IOException {
+    private boolean copySmall(long keyBits, long offset, int bodyBytes, Filter filter) throws IOException {
         ByteBuffer bytes = source.record(offset, bodyBytes);
         NeedleMetadata record =
                 NeedleRecord.parse(bytes, source.version(), keyBits, bodyBytes, source.path(), offset).metadata();
-        if (!choice.takes(record)) return false;
+        if (!filter.accepts(record)) return false;
         target.write(bytes.slice(0, NeedleHeader.BYTES + bodyBytes));
         target.write(encoder.encodeTail(bodyBytes, bodyBytes == 0 ? 0 : record.checksum(), record.appendEpochNanos()));
         return true;
     }
 
-    private boolean copyLarge(long keyBits, long offset, int bodyBytes, Choice choice) throws IOException {
+    private boolean copyLarge(long keyBits, long offset, int bodyBytes, Filter filter) throws IOException {
         RecordVersion version = source.version();
         NeedleMetadata record =
                 RecordReader.metadata(source.file(), source.path(), version, offset, keyBits, bodyBytes);
-        if (!choice.takes(record)) return false;
+        if (!filter.accepts(record)) return false;
         long dataStart = offset + RecordReader.headBytes(version);
         long dataEnd = dataStart + record.dataBytes();
         CRC32C crc = new CRC32C();
@@ -93,14 +93,14 @@ final class RecordCopier {
             copy(dataEnd, offset + NeedleHeader.BYTES + bodyBytes, offset, null);
             int plain = (int) crc.getValue();
             if (!NeedleChecksum.matches(record.checksum(), plain)) {
-                throw new DamagedRecordException(source.path(), offset, "checksum of key " + Long.toHexString(keyBits) + " is "
+                throw new CorruptRecordException(source.path(), offset, "checksum of key " + Long.toHexString(keyBits) + " is "
                         + record.etag() + ", expected " + NeedleChecksum.etag(plain));
             }
             target.write(encoder.encodeTail(bodyBytes, plain, record.appendEpochNanos()));
             return true;
-        } catch (DamagedRecordException damage) {
+        } catch (CorruptRecordException corruption) {
             target.dropRecord();
-            throw damage;
+            throw corruption;
         }
     }
 
@@ -110,7 +110,7 @@ final class RecordCopier {
             piece.clear().limit((int) Math.min(piece.capacity(), to - at));
             while (piece.hasRemaining()) {
                 if (source.file().read(piece, at + piece.position()) < 0) {
-                    throw new DamagedRecordException(source.path(), recordOffset, "unexpected end of file inside the record");
+                    throw new CorruptRecordException(source.path(), recordOffset, "unexpected end of file inside the record");
                 }
             }
             piece.flip();
@@ -134,7 +134,7 @@ final class RecordCopier {
             cookie = marker.cookie();
             checksum = marker.checksum();
             nanos = marker.appendEpochNanos();
-        } catch (DamagedRecordException none) {
+        } catch (CorruptRecordException none) {
             // Volumes with data in a remote tier have no markers, and a row cannot address a marker beyond 32 GiB.
         }
         target.write(encoder.encodeMarker(keyBits, cookie, checksum, nanos));
@@ -143,7 +143,7 @@ final class RecordCopier {
 
     private NeedleMetadata marker(long keyBits, long entry) throws IOException {
         long offset = IndexEntry.offset(entry);
-        if (offset == 0) throw new DamagedRecordException(source.path(), 0, "the row does not point to a marker");
+        if (offset == 0) throw new CorruptRecordException(source.path(), 0, "the row does not point to a marker");
         return NeedleRecord.parse(source.record(offset, 0), source.version(), keyBits, 0, source.path(), offset).metadata();
     }
 }

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.vacuum;
 
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class RecordSource {
     private static final int MIN_WINDOW_BYTES = 64 * 1024;
     private static final int MAX_WINDOW_BYTES = 1 << 20;
-    private static final int NEAR_BYTES = 64 * 1024;
+    private static final int MAX_SEQUENTIAL_GAP_BYTES = 64 * 1024;
 
     private final DiskFile file;
     private final Path path;
@@ -75,7 +75,7 @@ final class RecordSource {
     }
 
     private void load(long offset, int bytes) throws IOException {
-        boolean sequential = offset >= windowStart && offset - windowEnd <= NEAR_BYTES;
+        boolean sequential = offset >= windowStart && offset - windowEnd <= MAX_SEQUENTIAL_GAP_BYTES;
         int readBytes = sequential ? Math.clamp(limit - offset, bytes, window.capacity()) : bytes;
         window.clear().limit(readBytes);
         windowStart = offset;
@@ -85,6 +85,6 @@ final class RecordSource {
         }
         windowEnd = offset + window.position();
         window.clear();
-        if (windowEnd < offset + bytes) throw new DamagedRecordException(path, offset, "unexpected end of file inside the record");
+        if (windowEnd < offset + bytes) throw new CorruptRecordException(path, offset, "unexpected end of file inside the record");
     }
 }

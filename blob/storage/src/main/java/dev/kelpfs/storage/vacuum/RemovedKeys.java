@@ -18,12 +18,12 @@ final class RemovedKeys {
     private static final Logger LOG = LoggerFactory.getLogger(RemovedKeys.class);
 
     private final VolumeRewrite rewrite;
-    private final long beganEpochNanos;
+    private final long startEpochNanos;
     private final KeyCollection keys = new KeyCollection(Tombstones.MAX_KEYS);
 
     private RemovedKeys(VolumeRewrite rewrite) {
         this.rewrite = rewrite;
-        this.beganEpochNanos = rewrite.nowEpochNanos();
+        this.startEpochNanos = rewrite.nowEpochNanos();
     }
 
     /** Starts with the keys from earlier vacuums. */
@@ -33,7 +33,7 @@ final class RemovedKeys {
         RemovedKeys removed = new RemovedKeys(rewrite);
         earlier.ifPresentOrElse(known -> known.forEach(keyBits -> {
             if (!IndexEntry.isLive(rewrite.index().find(keyBits))) removed.add(keyBits);
-        }), removed.keys::giveUp);
+        }), removed.keys::invalidate);
         return removed;
     }
 
@@ -60,7 +60,7 @@ final class RemovedKeys {
             if (all.isEmpty()) rewrite.disk().delete(rewrite.files().tombstones());
             else {
                 Tombstones.write(rewrite.disk(), rewrite.files(), all.get(), rewrite.volume().numbers().revision(), datBytes,
-                        beganEpochNanos);
+                        startEpochNanos);
             }
         } catch (IOException failed) {
             LOG.warn("{}: failed to save tombstones: {}", rewrite.volume(), failed.getMessage());

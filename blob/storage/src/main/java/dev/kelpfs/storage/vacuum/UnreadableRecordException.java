@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.vacuum;
 
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import java.io.IOException;
 
 /** Thrown when a record that should be copied, or its index row, is corrupt. */
@@ -9,8 +9,8 @@ final class UnreadableRecordException extends IOException {
 
     private final long keyBits;
 
-    UnreadableRecordException(long keyBits, DamagedRecordException damage) {
-        super("unreadable live record: " + damage.getMessage() + "; repair the needle from another replica, or have the vacuum drop it", damage);
+    UnreadableRecordException(long keyBits, CorruptRecordException corruption) {
+        super("unreadable live record: " + corruption.getMessage() + "; repair the needle from another replica, or have the vacuum drop it", corruption);
         this.keyBits = keyBits;
     }
 

@@ -26,11 +26,11 @@ public final class Vacuum {
     static final CommitResult NOTHING_COMPACTED =
             new CommitResult.NothingCompacted("compact swap aborted: missing .cpd/.cpx; compact the volume first");
 
-    private static final int CLAIMS = 3;
-    private static final Set<ReadOnlyCause> BROKEN = EnumSet.of(ReadOnlyCause.DAMAGED, ReadOnlyCause.UNWRITABLE,
+    private static final int MAX_CLAIM_ATTEMPTS = 3;
+    private static final Set<ReadOnlyCause> BROKEN = EnumSet.of(ReadOnlyCause.CORRUPT, ReadOnlyCause.UNWRITABLE,
             ReadOnlyCause.SYNC_FAILED, ReadOnlyCause.VANISHED, ReadOnlyCause.DEVICE_ERRORS, ReadOnlyCause.STUCK_TAIL,
             ReadOnlyCause.HALF_VACUUMED);
-    private static final Set<ReadOnlyCause> BROKEN_EXCEPT_DAMAGED = broken(ReadOnlyCause.DAMAGED);
+    private static final Set<ReadOnlyCause> BROKEN_EXCEPT_CORRUPT = broken(ReadOnlyCause.CORRUPT);
     private static final Set<ReadOnlyCause> MARKED = EnumSet.of(ReadOnlyCause.MARKED, ReadOnlyCause.MARKED_CAN_DELETE);
 
     private final Ticker ticker;
@@ -58,9 +58,9 @@ public final class Vacuum {
      * @throws IOException on a disk error, in which case the new files are deleted
      */
     public CompactResult compact(Volume volume, CompactOptions options, CompactObserver observer) throws IOException {
-        Optional<String> refusal = refusalReason(volume, options);
-        if (refusal.isPresent()) return new CompactResult.Refused(refusal.get());
-        for (int i = 0; i < CLAIMS; i++) {
+        Optional<String> rejection = rejectionReason(volume, options);
+        if (rejection.isPresent()) return new CompactResult.Rejected(rejection.get());
+        for (int i = 0; i < MAX_CLAIM_ATTEMPTS; i++) {
             Compaction compaction = new Compaction(options, observer, ticker, sleeper);
             switch (volume.claimRewrite(compaction)) {
                 case RewriteLockResult.Granted(VolumeRewrite rewrite) -> {
@@ -69,23 +69,23 @@ public final class Vacuum {
                 case RewriteLockResult.Unmounted _ -> {
                     return new CompactResult.Unmounted();
                 }
-                case RewriteLockResult.Taken(RewriteOwner by) -> {
-                    if (!(by instanceof Compaction other) || !other.endIfReady()) return new CompactResult.AlreadyRunning();
+                case RewriteLockResult.Held(RewriteOwner owner) -> {
+                    if (!(owner instanceof Compaction other) || !other.endIfReady()) return new CompactResult.AlreadyRunning();
                 }
             }
         }
         return new CompactResult.AlreadyRunning();
     }
 
-    private static Optional<String> refusalReason(Volume volume, CompactOptions options) {
-        Optional<String> broken = damageReason(volume, options);
+    private static Optional<String> rejectionReason(Volume volume, CompactOptions options) {
+        Optional<String> broken = failureReason(volume, options);
         if (broken.isPresent() || options.evenIfMarked()) return broken;
         return readOnlyReason(volume, MARKED);
     }
 
     /** Returns why the volume's files must no longer be modified, if applicable. */
-    static Optional<String> damageReason(Volume volume, CompactOptions options) {
-        return readOnlyReason(volume, options.dropUnreadable() ? BROKEN_EXCEPT_DAMAGED : BROKEN);
+    static Optional<String> failureReason(Volume volume, CompactOptions options) {
+        return readOnlyReason(volume, options.dropUnreadable() ? BROKEN_EXCEPT_CORRUPT : BROKEN);
     }
 
     private static Set<ReadOnlyCause> broken(ReadOnlyCause except) {
@@ -129,7 +129,7 @@ public final class Vacuum {
      * Deletes files that will not be committed. A running compaction continues unless its observer has cancelled it.
      */
     public CleanupResult cleanup(Volume volume) {
-        for (int i = 0; i < CLAIMS; i++) {
+        for (int i = 0; i < MAX_CLAIM_ATTEMPTS; i++) {
             Compaction compaction = new Compaction(CompactOptions.DEFAULT, _ -> {}, ticker, sleeper);
             switch (volume.claimRewrite(compaction)) {
                 case RewriteLockResult.Granted(VolumeRewrite rewrite) -> {
@@ -138,8 +138,8 @@ public final class Vacuum {
                 case RewriteLockResult.Unmounted _ -> {
                     return new CleanupResult.Clean();
                 }
-                case RewriteLockResult.Taken(RewriteOwner by) -> {
-                    if (!(by instanceof Compaction other)) return new CleanupResult.Committing(volume + " is being rewritten");
+                case RewriteLockResult.Held(RewriteOwner owner) -> {
+                    if (!(owner instanceof Compaction other)) return new CleanupResult.Committing(volume + " is being rewritten");
                     if (other.cleanUp() instanceof CleanupResult.Committing busy) return busy;
                 }
             }

@@ -69,8 +69,8 @@ final class AppendLog {
             IndexRow.encode(row, keyBits, entry);
             generation.idx.write(row.flip(), idxStart);
         } catch (IOException | RuntimeException | Error failed) {
-            cut(generation.idx, idxStart, failed);
-            cut(generation.dat, datStart, failed);
+            truncate(generation.idx, idxStart, failed);
+            truncate(generation.dat, datStart, failed);
             throw failed;
         }
         datEnd = datStart + recordBytes;
@@ -78,7 +78,7 @@ final class AppendLog {
         lastEpochNanos = epochNanos;
     }
 
-    private void cut(DiskFile file, long end, Throwable cause) throws UntruncatableTailException {
+    private void truncate(DiskFile file, long end, Throwable cause) throws UntruncatableTailException {
         try {
             if (file.size() > end) file.truncate(end);
         } catch (IOException failed) {

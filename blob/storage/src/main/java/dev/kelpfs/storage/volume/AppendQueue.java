@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * running one batch per lock acquisition, so that a busy volume never monopolizes the pool.
  */
 final class AppendQueue {
-    static final int LIMIT = 1024;
+    static final int CAPACITY = 1024;
 
-    private static final int BATCH = 128;
+    private static final int BATCH_SIZE = 128;
 
     private record Task<T>(DiskWork<T> work, CompletableFuture<T> result) {
         void run() {
@@ -34,7 +34,7 @@ final class AppendQueue {
 
     // Modified only while synchronized on this; any thread may check for emptiness.
     private final ArrayDeque<Task<?>> waiting = new ArrayDeque<>();
-    private volatile boolean served;
+    private volatile boolean draining;
 
     AppendQueue(WriteLock writeLock, Executor diskThreads) {
         this.writeLock = writeLock;
@@ -51,10 +51,10 @@ final class AppendQueue {
         Task<T> task = new Task<>(work, new CompletableFuture<>());
         boolean first;
         synchronized (this) {
-            if (waiting.size() >= LIMIT) return Optional.empty();
+            if (waiting.size() >= CAPACITY) return Optional.empty();
             waiting.add(task);
-            first = !served;
-            served = true;
+            first = !draining;
+            draining = true;
         }
         if (first) schedule();
         try {
@@ -69,13 +69,13 @@ final class AppendQueue {
 
     /** Returns whether tasks are waiting, in which case new ones should queue behind them. */
     boolean isBusy() {
-        return served;
+        return draining;
     }
 
-    private void serve() {
+    private void drain() {
         writeLock.lock();
         try {
-            for (int i = 0; i < BATCH; i++) {
+            for (int i = 0; i < BATCH_SIZE; i++) {
                 Task<?> task = next();
                 if (task == null) return;
                 task.run();
@@ -91,16 +91,16 @@ final class AppendQueue {
 
     private synchronized @Nullable Task<?> next() {
         Task<?> task = waiting.poll();
-        if (task == null) served = false;
+        if (task == null) draining = false;
         return task;
     }
 
     // Schedule the next batch behind other volumes' tasks. If the pool rejects it, run it on this thread.
     private void schedule() {
         try {
-            diskThreads.execute(this::serve);
+            diskThreads.execute(this::drain);
         } catch (RejectedExecutionException full) {
-            serve();
+            drain();
         }
     }
 }

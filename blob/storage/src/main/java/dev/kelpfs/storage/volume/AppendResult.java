@@ -28,11 +28,11 @@ public sealed interface AppendResult {
 
     /** The caller should retry: another thread holds the write lock or, for a queued append, the queue is full. */
     record Busy() implements AppendResult {
-        static final Busy ANSWER = new Busy();
+        static final Busy INSTANCE = new Busy();
     }
 
     /** The volume was unmounted concurrently. */
     record Unmounted() implements AppendResult {
-        static final Unmounted ANSWER = new Unmounted();
+        static final Unmounted INSTANCE = new Unmounted();
     }
 }

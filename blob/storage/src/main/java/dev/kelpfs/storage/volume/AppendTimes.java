@@ -19,7 +19,7 @@ import java.nio.ByteBuffer;
 final class AppendTimes {
     /** The first row of the suffix with ascending timestamps, and the latest timestamp before it. */
     record Order(long fromRow, long latestBefore) {
-        static final Order EVERYWHERE = new Order(0, 0);
+        static final Order FULLY_ORDERED = new Order(0, 0);
     }
 
     private final FileGeneration generation;
@@ -80,7 +80,7 @@ final class AppendTimes {
      */
     long startOf(long first, long none) throws IOException {
         Order known = generation.order();
-        if (first < rows && known == Order.EVERYWHERE) return IndexEntry.offset(entry(first));
+        if (first < rows && known == Order.FULLY_ORDERED) return IndexEntry.offset(entry(first));
         long[] start = {none};
         IndexFile.walk(generation.idx, first, rows, (_, _, entry) -> {
             if (IndexEntry.offset(entry) != 0) start[0] = Math.min(start[0], IndexEntry.offset(entry));

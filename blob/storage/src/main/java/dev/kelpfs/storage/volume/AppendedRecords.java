@@ -3,7 +3,7 @@ package dev.kelpfs.storage.volume;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -111,7 +111,7 @@ public final class AppendedRecords implements AutoCloseable {
             throw new IllegalArgumentException("range " + offset + " to " + (offset + target.remaining()) + " is outside " + from + " to " + end);
         }
         int got = volume.guarded(() -> generation.dat.read(target, offset));
-        if (got <= 0) throw new DamagedRecordException(generation.datPath, offset, "unexpected end of file before offset " + end);
+        if (got <= 0) throw new CorruptRecordException(generation.datPath, offset, "unexpected end of file before offset " + end);
         return got;
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.volume;
 
 import dev.kelpfs.core.NeedleKey;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.needle.RecordEncoder;
@@ -49,34 +49,34 @@ public final class CopiedRecord {
      * @throws CorruptRecordException if the record is corrupt
      * @throws IOException if the volume rejects the change, or on a disk error
      */
-    public void applyTo(Volume copy) throws IOException {
+    public void applyTo(Volume replica) throws IOException {
         if (bytes.remaining() < version.recordBytes(0) - version.paddingBytes(0)) {
-            throw new DamagedRecordException(source, 0, "record is too short: " + bytes.remaining() + " bytes");
+            throw new CorruptRecordException(source, 0, "record is too short: " + bytes.remaining() + " bytes");
         }
         NeedleHeader header = NeedleHeader.decode(bytes, bytes.position());
         if (header.bodyBytes() == 0 && EmptyRecord.of(bytes.slice(), version) != EmptyRecord.LIVE_EMPTY) {
-            delete(copy, header.key());
+            delete(replica, header.key());
             return;
         }
         RawRecord record = RawRecord.of(bytes, version, header.bodyBytes(), source, 0);
-        switch (copy.append(header.key(), record, Durability.PROCESS_DEATH)) {
+        switch (replica.append(header.key(), record, Durability.PROCESS_DEATH)) {
             case AppendResult.Stored _, AppendResult.Unchanged _ -> { }
-            case AppendResult.ReadOnly(var reason) -> throw new IOException(copy + " is read-only: " + reason);
-            case AppendResult.VolumeFull(var detail) -> throw new IOException(copy + " is full: " + detail);
+            case AppendResult.ReadOnly(var reason) -> throw new IOException(replica + " is read-only: " + reason);
+            case AppendResult.VolumeFull(var detail) -> throw new IOException(replica + " is full: " + detail);
             case AppendResult.DiskFull(var detail) -> throw new IOException(detail);
-            case AppendResult.Busy _ -> throw new IOException("too many queued writes to " + copy + "; retry later");
-            case AppendResult.Unmounted _ -> throw new IOException(copy + " was unmounted concurrently");
+            case AppendResult.Busy _ -> throw new IOException("too many queued writes to " + replica + "; retry later");
+            case AppendResult.Unmounted _ -> throw new IOException(replica + " was unmounted concurrently");
             case AppendResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a raw record");
         }
     }
 
-    private static void delete(Volume copy, NeedleKey key) throws IOException {
-        switch (copy.delete(key, Optional.empty(), Durability.PROCESS_DEATH)) {
+    private static void delete(Volume replica, NeedleKey key) throws IOException {
+        switch (replica.delete(key, Optional.empty(), Durability.PROCESS_DEATH)) {
             case DeleteResult.Deleted _, DeleteResult.NotFound _ -> { }
-            case DeleteResult.ReadOnly(var reason) -> throw new IOException(copy + " is read-only: " + reason);
+            case DeleteResult.ReadOnly(var reason) -> throw new IOException(replica + " is read-only: " + reason);
             case DeleteResult.DiskFull(var detail) -> throw new IOException(detail);
-            case DeleteResult.Busy _ -> throw new IOException("too many queued writes to " + copy + "; retry later");
-            case DeleteResult.Unmounted _ -> throw new IOException(copy + " was unmounted concurrently");
+            case DeleteResult.Busy _ -> throw new IOException("too many queued writes to " + replica + "; retry later");
+            case DeleteResult.Unmounted _ -> throw new IOException(replica + " was unmounted concurrently");
             case DeleteResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a deletion without a cookie");
         }
     }

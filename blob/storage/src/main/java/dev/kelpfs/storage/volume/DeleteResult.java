@@ -7,7 +7,7 @@ public sealed interface DeleteResult {
 
     /** The needle does not exist or was already deleted. */
     record NotFound() implements DeleteResult {
-        static final NotFound ANSWER = new NotFound();
+        static final NotFound INSTANCE = new NotFound();
     }
 
     /** The needle has a different cookie. */
@@ -21,11 +21,11 @@ public sealed interface DeleteResult {
 
     /** The caller should retry: another thread holds the write lock or, for a queued deletion, the queue is full. */
     record Busy() implements DeleteResult {
-        static final Busy ANSWER = new Busy();
+        static final Busy INSTANCE = new Busy();
     }
 
     /** The volume was unmounted concurrently. */
     record Unmounted() implements DeleteResult {
-        static final Unmounted ANSWER = new Unmounted();
+        static final Unmounted INSTANCE = new Unmounted();
     }
 }

@@ -34,7 +34,7 @@ final class FileGeneration implements RecordFile {
     private volatile AppendTimes.@Nullable Order order;
 
     /** Number of readers, plus one while this is the volume's current generation; 0 once closed. */
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     /**
      * Creates a generation.
@@ -82,9 +82,9 @@ final class FileGeneration implements RecordFile {
 
     /** Acquires a reference, or returns false if the generation is already closed. */
     boolean acquire() {
-        int now = holders.get();
+        int now = refCount.get();
         while (now > 0) {
-            int seen = holders.compareAndExchange(now, now + 1);
+            int seen = refCount.compareAndExchange(now, now + 1);
             if (seen == now) return true;
             now = seen;
         }
@@ -97,7 +97,7 @@ final class FileGeneration implements RecordFile {
      */
     @Override
     public void release() {
-        if (!leave()) return;
+        if (!decrement()) return;
         try {
             diskThreads.execute(this::close);
         } catch (RejectedExecutionException busy) {
@@ -107,14 +107,14 @@ final class FileGeneration implements RecordFile {
 
     /** Like {@link #release}, but closes the files on the calling thread if this was the last reference. */
     void releaseAndClose() {
-        if (leave()) close();
+        if (decrement()) close();
     }
 
     /** Decrements the reference count and returns whether it reached zero. */
-    private boolean leave() {
-        int left = holders.decrementAndGet();
-        if (left < 0) throw new IllegalStateException("generation of " + datPath + " was released more times than it was acquired");
-        return left == 0;
+    private boolean decrement() {
+        int remaining = refCount.decrementAndGet();
+        if (remaining < 0) throw new IllegalStateException("generation of " + datPath + " was released more times than it was acquired");
+        return remaining == 0;
     }
 
     private void close() {

@@ -12,16 +12,16 @@ public sealed interface FindResult {
 
     /** The volume never had the key, or a vacuum has removed its deletion. */
     record Missing() implements FindResult {
-        static final Missing ANSWER = new Missing();
+        static final Missing INSTANCE = new Missing();
     }
 
     /** The key was deleted. */
     record Deleted() implements FindResult {
-        static final Deleted ANSWER = new Deleted();
+        static final Deleted INSTANCE = new Deleted();
     }
 
     /** The volume was unmounted concurrently. */
     record Unmounted() implements FindResult {
-        static final Unmounted ANSWER = new Unmounted();
+        static final Unmounted INSTANCE = new Unmounted();
     }
 }

@@ -4,7 +4,7 @@ import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.NeedleRecord;
@@ -71,7 +71,7 @@ public final class FoundNeedle implements AutoCloseable {
      * @return true if the record is complete; false if {@link #read} must read the rest
      */
     public boolean readNow(ByteBuffer target) throws IOException {
-        checkRoom(target);
+        checkCapacity(target);
         int limit = target.limit();
         target.limit((int) recordBytes());
         try {
@@ -92,7 +92,7 @@ public final class FoundNeedle implements AutoCloseable {
      * @throws CorruptRecordException if the file ends inside the record
      */
     public void read(ByteBuffer target) throws IOException {
-        checkRoom(target);
+        checkCapacity(target);
         int limit = target.limit();
         target.limit((int) recordBytes());
         try {
@@ -107,7 +107,7 @@ public final class FoundNeedle implements AutoCloseable {
             target.limit(limit);
         }
         if (!isComplete(target)) {
-            throw new DamagedRecordException(file.path(), offset, "unexpected end of file inside the record for key " + Long.toHexString(keyBits));
+            throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the record for key " + Long.toHexString(keyBits));
         }
     }
 
@@ -116,7 +116,7 @@ public final class FoundNeedle implements AutoCloseable {
      *
      * @throws CorruptRecordException if the record does not match its index entry or fails its checksum
      */
-    public NeedleRecord parse(ByteBuffer complete) throws DamagedRecordException {
+    public NeedleRecord parse(ByteBuffer complete) throws CorruptRecordException {
         if (!isComplete(complete)) throw new IllegalStateException("record has not been fully read");
         complete.order(ByteOrder.BIG_ENDIAN);
         int recorded = NeedleHeader.bodyBytes(complete, 0);
@@ -164,9 +164,9 @@ public final class FoundNeedle implements AutoCloseable {
     private NeedleMetadata checked(Check check) throws IOException {
         try {
             return check.of(file.data(), file.path(), file.version(), offset, keyBits, bodyBytes);
-        } catch (DamagedRecordException damaged) {
+        } catch (CorruptRecordException corrupt) {
             int recorded = RecordReader.bodyBytes(file.data(), file.path(), file.version(), offset, bodyBytes);
-            if (recorded == bodyBytes) throw damaged;
+            if (recorded == bodyBytes) throw corrupt;
             NeedleMetadata metadata = check.of(file.data(), file.path(), file.version(), offset, keyBits, recorded);
             bodyBytes = recorded;
             return metadata;
@@ -183,7 +183,7 @@ public final class FoundNeedle implements AutoCloseable {
     public int readData(ByteBuffer target, long dataOffset) throws IOException {
         if (dataOffset + target.remaining() > bodyBytes) throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
         int got = device.guarded(() -> file.data().read(target, dataAt() + dataOffset));
-        if (got <= 0) throw new DamagedRecordException(file.path(), offset, "unexpected end of file inside the data");
+        if (got <= 0) throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the data");
         return got;
     }
 
@@ -219,7 +219,7 @@ public final class FoundNeedle implements AutoCloseable {
         return target.position() >= recordBytes() - file.version().paddingBytes(bodyBytes);
     }
 
-    private void checkRoom(ByteBuffer target) {
+    private void checkCapacity(ByteBuffer target) {
         if (target.limit() < recordBytes()) {
             throw new IllegalArgumentException("buffer of " + target.limit() + " bytes is too small for a record of " + recordBytes() + " bytes");
         }

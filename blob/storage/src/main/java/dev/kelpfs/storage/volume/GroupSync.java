@@ -121,9 +121,9 @@ final class GroupSync {
     private boolean begin() {
         lock.lock();
         try {
-            long left = delayNanos;
-            while (durable < requested && requested - durable < lastWaiting && left > 0 && failure == null) {
-                left = awaitAppend(left);
+            long remainingNanos = delayNanos;
+            while (durable < requested && requested - durable < lastWaiting && remainingNanos > 0 && failure == null) {
+                remainingNanos = awaitAppend(remainingNanos);
             }
             syncing = requested;
             running = durable < requested && failure == null;
@@ -144,11 +144,11 @@ final class GroupSync {
         }
     }
 
-    private void end(long tookNanos, @Nullable IOException failed) {
+    private void end(long elapsedNanos, @Nullable IOException failed) {
         lock.lock();
         try {
             lastWaiting = requested - durable;
-            delayNanos = Math.min(tookNanos / 2, maxDelayNanos);
+            delayNanos = Math.min(elapsedNanos / 2, maxDelayNanos);
             if (failed == null) {
                 durable = syncing;
             } else {

@@ -5,7 +5,7 @@ import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.files.Superblock;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.index.IndexEntry;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.repair.DroppedRecordCheck;
@@ -107,9 +107,9 @@ public final class PinnedFiles implements AutoCloseable {
      *
      * @param readListener notified of all bytes read
      */
-    public DroppedRecordCheck checkDroppedRecords(DroppedRecordCheck.Reading reading) throws IOException {
+    public DroppedRecordCheck checkDroppedRecords(DroppedRecordCheck.ReadListener readListener) throws IOException {
         return new DroppedRecordCheck(generation.dat, generation.version, generation.index, files(), firstRecordAt(),
-                expected.dat(), reading);
+                expected.dat(), readListener);
     }
 
     /**
@@ -137,15 +137,15 @@ public final class PinnedFiles implements AutoCloseable {
                 // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
                 || (deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES));
         if (!fits || (!deletion && IndexEntry.bodyBytes(entry) != 0)) {
-            throw new DamagedRecordException(generation.datPath, offset, "the index has " + (deletion ? "a deletion" : "an empty file") + " for key " + Long.toHexString(keyBits) + " at this offset, but the data file does not");
+            throw new CorruptRecordException(generation.datPath, offset, "the index has " + (deletion ? "a deletion" : "an empty file") + " for key " + Long.toHexString(keyBits) + " at this offset, but the data file does not");
         }
-        boolean contradicts = switch (EmptyRecord.of(start, generation.version)) {
+        boolean conflicts = switch (EmptyRecord.of(start, generation.version)) {
             case LIVE_EMPTY -> deletion;
             case DELETION, TORN -> !deletion;
             case EITHER -> false;
         };
-        if (contradicts) {
-            throw new DamagedRecordException(generation.datPath, offset, "key " + Long.toHexString(keyBits)
+        if (conflicts) {
+            throw new CorruptRecordException(generation.datPath, offset, "key " + Long.toHexString(keyBits)
                     + (deletion ? " is deleted in the index but is an empty file in the data file" : " is an empty file in the index but is deleted in the data file"));
         }
     }

@@ -4,7 +4,7 @@ import dev.kelpfs.core.Cookie;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleHeader;
@@ -54,7 +54,7 @@ final class PriorRecord {
         if (body == IndexEntry.DELETED_BODY_BYTES && header.bodyBytes() == 1) bodyBytes = 1;
         if (RecordReader.isPossibleLength(from.version, bodyBytes, header.bodyBytes())) bodyBytes = header.bodyBytes();
         if (header.key().bits() != keyBits || header.bodyBytes() != bodyBytes) {
-            throw new DamagedRecordException(generation.datPath, offset, "found key " + header.key() + " with "
+            throw new CorruptRecordException(generation.datPath, offset, "found key " + header.key() + " with "
                     + header.bodyBytes() + " bytes, expected key " + Long.toHexString(keyBits) + " with " + bodyBytes);
         }
         cookie = header.cookie();
@@ -98,7 +98,7 @@ final class PriorRecord {
     }
 
     /** Returns whether the cookie and body match those of a record of the same size from another replica. May block. */
-    boolean holds(RawRecord record) throws IOException {
+    boolean matches(RawRecord record) throws IOException {
         if (!cookie.equals(record.metadata().cookie()) || bodyBytes != record.bodyBytes()) return false;
         ByteBuffer expected = record.body();
         ByteBuffer piece = ByteBuffer.allocateDirect(Math.min(bodyBytes, PIECE_BYTES));

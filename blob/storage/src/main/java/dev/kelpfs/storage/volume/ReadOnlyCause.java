@@ -7,7 +7,7 @@ public enum ReadOnlyCause {
     /** Like {@link #MARKED}, but deletions are still allowed. */
     MARKED_CAN_DELETE(true),
     /** Corruption was found when the volume was opened. Readable data is still served. */
-    DAMAGED(false),
+    CORRUPT(false),
     /** This process lacks write permission on the data file. */
     UNWRITABLE(false),
     /** A sync failed, so it is unknown which recent writes reached the disk. */
@@ -19,7 +19,7 @@ public enum ReadOnlyCause {
     /**
      * A change was interrupted between writing the files and updating the index, for example by an out-of-memory error.
      */
-    BROKEN_OFF(false),
+    CHANGE_ABORTED(false),
     /** A failed append left bytes that could not be truncated. */
     STUCK_TAIL(false),
     /** Only some of a vacuum's files were installed; the next start installs the rest. */

@@ -46,12 +46,12 @@ final class ReadOnlyMarks {
     }
 
     /** See {@link Volume#markEncoded}. */
-    synchronized void coded(CodingInfo coding, int recordVersion, long datBytes) throws IOException {
+    synchronized void markEncoded(CodingInfo coding, int recordVersion, long datBytes) throws IOException {
         save(info.withCoding(coding, recordVersion, datBytes, expireAt()));
     }
 
     /** See {@link Volume#saveReplication}. */
-    synchronized void replication(ReplicaPlacement placement) throws IOException {
+    synchronized void saveReplication(ReplicaPlacement placement) throws IOException {
         save(info.withReplication(placement.toString()));
     }
 

@@ -42,12 +42,12 @@ public record ReadOnlyState(Map<ReadOnlyCause, String> reasons) {
     }
 
     /** Returns why writes are rejected, or empty for a writable volume. */
-    public Optional<String> writeRefusal() {
+    public Optional<String> writeRejection() {
         return reasons.values().stream().findFirst();
     }
 
     /** Returns why deletions are rejected, or empty if they are allowed. */
-    public Optional<String> deleteRefusal() {
+    public Optional<String> deleteRejection() {
         return reasons.entrySet().stream()
                 .filter(reason -> !reason.getKey().deletesAllowed())
                 .map(Map.Entry::getValue)

@@ -24,12 +24,12 @@ final class RewriteLock {
      * @param begin creates the rewrite for the new holder, or returns empty if the volume is unmounted
      */
     synchronized RewriteLockResult claim(Supplier<Optional<VolumeRewrite>> begin) {
-        if (rewrite != null) return new RewriteLockResult.Taken(rewrite.rewriter());
+        if (rewrite != null) return new RewriteLockResult.Held(rewrite.rewriter());
         if (closed) return new RewriteLockResult.Unmounted();
-        Optional<VolumeRewrite> begun = begin.get();
-        if (begun.isEmpty()) return new RewriteLockResult.Unmounted();
-        rewrite = begun.get();
-        return new RewriteLockResult.Granted(begun.get());
+        Optional<VolumeRewrite> started = begin.get();
+        if (started.isEmpty()) return new RewriteLockResult.Unmounted();
+        rewrite = started.get();
+        return new RewriteLockResult.Granted(started.get());
     }
 
     synchronized void ended() {

@@ -6,7 +6,7 @@ public sealed interface RewriteLockResult {
     record Granted(VolumeRewrite rewrite) implements RewriteLockResult {}
 
     /** Another rewrite holds the lock. */
-    record Taken(RewriteOwner by) implements RewriteLockResult {}
+    record Held(RewriteOwner owner) implements RewriteLockResult {}
 
     /** The volume is unmounted or being unmounted. */
     record Unmounted() implements RewriteLockResult {}

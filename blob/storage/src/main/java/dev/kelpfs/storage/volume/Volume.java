@@ -15,7 +15,7 @@ import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.index.VolumeCounters;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.needle.RecordVersion;
@@ -47,7 +47,7 @@ public final class Volume {
     private volatile VolumeWriter writer;
 
     /** Syncs the current generation's data file. Replaced under the write lock, before the generation itself. */
-    private volatile GroupSync commit;
+    private volatile GroupSync groupSync;
 
     /** Null once unmounted. Written under the write lock. */
     private volatile @Nullable FileGeneration current;
@@ -76,7 +76,7 @@ public final class Volume {
         this.marks = new ReadOnlyMarks(context, files.vif(), ttl, health, info);
         this.current = generation;
         this.queue = new AppendQueue(writeLock, context.diskThreads());
-        this.commit = new GroupSync(generation.dat, context.diskThreads(), context.ticker());
+        this.groupSync = new GroupSync(generation.dat, context.diskThreads(), context.ticker());
     }
 
     public VolumeId id() {
@@ -133,11 +133,11 @@ public final class Volume {
      * Returns the volume's current statistics. Each value is exact, but they may be briefly inconsistent with each
      * other.
      */
-    public VolumeNumbers numbers() {
+    public VolumeStats numbers() {
         FileGeneration generation = current;
         VolumeWriter now = writer;
         VolumeCounters counters = now.counters();
-        return new VolumeNumbers(now.log().datEnd(), now.log().idxEnd(), counters.puts(), counters.putBytes(),
+        return new VolumeStats(now.log().datEnd(), now.log().idxEnd(), counters.puts(), counters.putBytes(),
                 counters.deletions(), counters.deletedBytes(), counters.maxKey(),
                 now.lastWriteEpochSeconds(), now.lastStoredEpochSeconds(), generation == null ? 0 : generation.revision);
     }
@@ -165,15 +165,15 @@ public final class Volume {
         return find(key.bits(), true);
     }
 
-    private FindResult find(long keyBits, boolean evenDeleted) {
+    private FindResult find(long keyBits, boolean includeDeleted) {
         FileGeneration generation = acquire();
-        if (generation == null) return FindResult.Unmounted.ANSWER;
+        if (generation == null) return FindResult.Unmounted.INSTANCE;
         long entry = generation.index.find(keyBits);
         boolean readable = IndexEntry.isLive(entry)
-                || (evenDeleted && entry != IndexEntry.ABSENT && IndexEntry.bodyBytes(entry) != IndexEntry.DELETED_BODY_BYTES);
+                || (includeDeleted && entry != IndexEntry.ABSENT && IndexEntry.bodyBytes(entry) != IndexEntry.DELETED_BODY_BYTES);
         if (readable) return new FindResult.Hit(new FoundNeedle(health, generation, keyBits, entry));
         generation.release();
-        return entry == IndexEntry.ABSENT ? FindResult.Missing.ANSWER : FindResult.Deleted.ANSWER;
+        return entry == IndexEntry.ABSENT ? FindResult.Missing.INSTANCE : FindResult.Deleted.INSTANCE;
     }
 
     /** Returns access to the raw records, for replica comparison and tailing. */
@@ -185,7 +185,7 @@ public final class Volume {
      * Pins the current files for content checks, waiting for any append in progress. Returns empty if the volume is
      * unmounted.
      */
-    public Optional<PinnedFiles> filesInUse() throws IOException {
+    public Optional<PinnedFiles> pinFiles() throws IOException {
         return withWriteLock(() -> {
             FileGeneration generation = current;
             return generation == null ? Optional.empty() : Optional.of(PinnedFiles.of(this, generation, log()));
@@ -217,7 +217,7 @@ public final class Volume {
      * @throws IOException on a disk error, in which case nothing is stored
      */
     public AppendResult tryAppend(NeedleDraft draft) throws IOException {
-        if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return AppendResult.Busy.ANSWER;
+        if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return AppendResult.Busy.INSTANCE;
         try {
             return appendLocked(() -> writer.append(draft, false));
         } finally {
@@ -249,7 +249,7 @@ public final class Volume {
     }
 
     AppendResult append(DiskWork<AppendResult> work, Durability durability) throws IOException {
-        AppendResult result = queue.call(() -> appendLocked(work)).orElse(AppendResult.Busy.ANSWER);
+        AppendResult result = queue.call(() -> appendLocked(work)).orElse(AppendResult.Busy.INSTANCE);
         if ((durability == Durability.POWER_LOSS || alwaysSyncs())
                 && (result instanceof AppendResult.Stored || result instanceof AppendResult.Unchanged)) sync();
         return result;
@@ -260,14 +260,14 @@ public final class Volume {
      * used.
      */
     public boolean alwaysSyncs() {
-        return context.least() == Durability.POWER_LOSS;
+        return context.minDurability() == Durability.POWER_LOSS;
     }
 
     private AppendResult appendLocked(DiskWork<AppendResult> work) throws IOException {
-        if (current == null) return AppendResult.Unmounted.ANSWER;
+        if (current == null) return AppendResult.Unmounted.INSTANCE;
         ReadOnlyState state = health.state();
-        if (!state.isWritable()) return new AppendResult.ReadOnly(state.writeRefusal().orElse(""));
-        AppendResult result = changing(work);
+        if (!state.isWritable()) return new AppendResult.ReadOnly(state.writeRejection().orElse(""));
+        AppendResult result = mutate(work);
         if (result instanceof AppendResult.DiskFull) context.diskFull().run();
         return result;
     }
@@ -280,7 +280,7 @@ public final class Volume {
      * @throws IOException on a disk error, in which case nothing is deleted
      */
     public DeleteResult tryDelete(NeedleKey key, Optional<Cookie> cookie) throws IOException {
-        if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return DeleteResult.Busy.ANSWER;
+        if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return DeleteResult.Busy.INSTANCE;
         try {
             return deleteLocked(() -> writer.delete(key, cookie, false));
         } finally {
@@ -300,7 +300,7 @@ public final class Volume {
     }
 
     DeleteResult delete(DiskWork<DeleteResult> work, Durability durability) throws IOException {
-        DeleteResult result = queue.call(() -> deleteLocked(work)).orElse(DeleteResult.Busy.ANSWER);
+        DeleteResult result = queue.call(() -> deleteLocked(work)).orElse(DeleteResult.Busy.INSTANCE);
         // Sync even if the needle was already deleted, because that deletion may not be durable yet.
         boolean gone = result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound;
         if ((durability == Durability.POWER_LOSS || alwaysSyncs()) && gone) sync();
@@ -308,10 +308,10 @@ public final class Volume {
     }
 
     private DeleteResult deleteLocked(DiskWork<DeleteResult> work) throws IOException {
-        if (current == null) return DeleteResult.Unmounted.ANSWER;
-        Optional<String> refusal = health.state().deleteRefusal();
-        if (refusal.isPresent()) return new DeleteResult.ReadOnly(refusal.get());
-        return changing(work);
+        if (current == null) return DeleteResult.Unmounted.INSTANCE;
+        Optional<String> rejection = health.state().deleteRejection();
+        if (rejection.isPresent()) return new DeleteResult.ReadOnly(rejection.get());
+        return mutate(work);
     }
 
     /**
@@ -323,7 +323,7 @@ public final class Volume {
         FileGeneration generation = acquire();
         if (generation == null) throw new IOException("volume " + id() + " was unmounted before its data was synced");
         try {
-            commit.await();
+            groupSync.await();
         } catch (IOException failed) {
             disableWrites(ReadOnlyCause.SYNC_FAILED, "failed to sync " + files.dat() + ": " + failed.getMessage());
             throw failed;
@@ -359,7 +359,7 @@ public final class Volume {
      * It takes effect on the next mount.
      */
     public void saveReplication(ReplicaPlacement newPlacement) throws IOException {
-        marks.replication(newPlacement);
+        marks.saveReplication(newPlacement);
         FileGeneration generation = current;
         if (generation == null || readOnly().has(ReadOnlyCause.UNWRITABLE) || !generation.acquire()) return;
         try {
@@ -379,8 +379,8 @@ public final class Volume {
      *
      * @param datBytes length of the data file they were generated from
      */
-    public void markCoded(CodingInfo coding, long datBytes) throws IOException {
-        marks.coded(coding, version.number(), datBytes);
+    public void markEncoded(CodingInfo coding, long datBytes) throws IOException {
+        marks.markEncoded(coding, version.number(), datBytes);
     }
 
     /** Sets whether the free space on the volume's disk is below its minimum. */
@@ -414,7 +414,7 @@ public final class Volume {
      *
      * @return false if the volume remains mounted
      */
-    public boolean unmountIf(Predicate<VolumeNumbers> condition) {
+    public boolean unmountIf(Predicate<VolumeStats> condition) {
         if (!rewriteLock.closeIfFree()) return false;
         FileGeneration generation = detach(condition);
         if (generation == null) {
@@ -425,7 +425,7 @@ public final class Volume {
         return true;
     }
 
-    private @Nullable FileGeneration detach(Predicate<VolumeNumbers> condition) {
+    private @Nullable FileGeneration detach(Predicate<VolumeStats> condition) {
         writeLock.lock();
         try {
             FileGeneration generation = current;
@@ -471,9 +471,9 @@ public final class Volume {
         if (before == null || !writeLock.isHeldByCurrentThread()) {
             throw new IllegalStateException("replacing the files of " + this + " requires the write lock");
         }
-        counters.seen(writer.counters().maxKey());
+        counters.observeKey(writer.counters().maxKey());
         writer = writer.continueWith(new AppendLog(next, datEnd, idxEnd, writer.log().lastEpochNanos()), counters);
-        commit = new GroupSync(next.dat, context.diskThreads(), context.ticker());
+        groupSync = new GroupSync(next.dat, context.diskThreads(), context.ticker());
         current = next;
         before.release();
     }
@@ -487,13 +487,13 @@ public final class Volume {
      * Runs a change under the write lock. If it fails after writing the files but before updating the index, the volume
      * becomes read-only.
      */
-    private <T> T changing(DiskWork<T> work) throws IOException {
+    private <T> T mutate(DiskWork<T> work) throws IOException {
         long end = writer.log().datEnd();
         try {
             return guarded(work);
         } catch (RuntimeException | Error unexpected) {
             if (writer.log().datEnd() != end) {
-                disableWrites(ReadOnlyCause.BROKEN_OFF,
+                disableWrites(ReadOnlyCause.CHANGE_ABORTED,
                         "a write was aborted by " + unexpected + "; restart the server to reload the volume");
             }
             throw unexpected;

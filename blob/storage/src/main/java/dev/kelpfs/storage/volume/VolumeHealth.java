@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** Tracks why a volume is read-only, and updates that state on disk errors. Thread-safe. */
 final class VolumeHealth implements DeviceWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeHealth.class);
-    private static final int DEVICE_ERRORS_TOLERATED = 3;
+    private static final int DEVICE_ERROR_THRESHOLD = 3;
 
     private final VolumeId id;
     private final Path dat;
@@ -69,7 +69,7 @@ final class VolumeHealth implements DeviceWatch {
     @Override
     public void deviceFailed() {
         int errors = deviceErrors.incrementAndGet();
-        if (errors >= DEVICE_ERRORS_TOLERATED) {
+        if (errors >= DEVICE_ERROR_THRESHOLD) {
             disableWrites(ReadOnlyCause.DEVICE_ERRORS, dat + ": " + errors + " consecutive device errors; check the disk");
         }
     }

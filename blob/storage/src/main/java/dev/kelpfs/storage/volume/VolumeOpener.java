@@ -8,10 +8,10 @@ import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.storage.files.CompactionLeftovers;
-import dev.kelpfs.storage.files.DamagedVolumeInfoException;
+import dev.kelpfs.storage.files.CorruptVolumeInfoException;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.files.RecordVersionChoice;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.Superblock;
 import dev.kelpfs.storage.files.UnsupportedFormats;
 import dev.kelpfs.storage.files.VolumeFiles;
@@ -20,7 +20,7 @@ import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.repair.IndexCheck;
 import dev.kelpfs.storage.repair.IndexRebuild;
@@ -75,7 +75,7 @@ public final class VolumeOpener {
         if (unfinished || !isUsed(disk, files.dat())) {
             // The index and info file may be all this server has of a volume whose data is stored elsewhere or is
             // temporarily missing.
-            if (!unfinished) UnsupportedFormats.refuseRemains(disk, files.located(disk));
+            if (!unfinished) UnsupportedFormats.checkLeftovers(disk, files.located(disk));
             VolumeRemoval.removeAll(disk, files);
             try (DiskFile dat = disk.open(files.dat(), Open.CREATE)) {
                 dat.reserve(reserveBytes);
@@ -103,9 +103,9 @@ public final class VolumeOpener {
         if (disk.exists(files.note())) return Optional.empty();
         if (isUsed(disk, files.dat())) return Optional.of(files.dat() + " already exists; mount it or move it elsewhere");
         try {
-            UnsupportedFormats.refuseRemains(disk, files.located(disk));
+            UnsupportedFormats.checkLeftovers(disk, files.located(disk));
             return Optional.empty();
-        } catch (RefusedVolumeException data) {
+        } catch (VolumeRejectedException data) {
             return Optional.of(String.valueOf(data.getMessage()));
         }
     }
@@ -139,7 +139,7 @@ public final class VolumeOpener {
         VolumeOpener opener = new VolumeOpener(context, files);
         opener.hasIndex = true;
         VolumeInfo info = opener.readInfo();
-        UnsupportedFormats.refuse(opener.files, info);
+        UnsupportedFormats.checkInfo(opener.files, info);
         return opener.openFiles(info);
     }
 
@@ -149,14 +149,14 @@ public final class VolumeOpener {
     }
 
     private Optional<Volume> open(VolumeInfo info) throws IOException {
-        UnsupportedFormats.refuse(files, info);
+        UnsupportedFormats.checkInfo(files, info);
         if (disk.exists(files.note())) {
             removeUnfinishedCopy();
             return Optional.empty();
         }
         boolean onlyShards = info.erasureCoded() && !isUsed(disk, files.dat());
         if (onlyShards || !disk.exists(files.dat())) {
-            UnsupportedFormats.refuseRemains(disk, files);
+            UnsupportedFormats.checkLeftovers(disk, files);
             return Optional.empty();
         }
         return Optional.of(openFiles(info));
@@ -175,10 +175,10 @@ public final class VolumeOpener {
     private VolumeInfo readInfo() throws IOException {
         try {
             return VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
-        } catch (DamagedVolumeInfoException corrupt) {
+        } catch (CorruptVolumeInfoException corrupt) {
             // The corrupt file may have marked the volume read-only, so keep it read-only until an operator has checked
             // it.
-            damaged(String.valueOf(corrupt.getMessage()));
+            markCorrupt(String.valueOf(corrupt.getMessage()));
             return VolumeInfo.NONE;
         }
     }
@@ -208,7 +208,7 @@ public final class VolumeOpener {
         boolean writable = !readOnly.has(ReadOnlyCause.UNWRITABLE);
         long datBytes = dat.size();
         long firstRecordAt = firstRecordAt(datBytes, superblock, version);
-        if (info.offsetBytes() == 0) UnsupportedFormats.refuseLargeIndex(disk, files, dat);
+        if (info.offsetBytes() == 0) UnsupportedFormats.checkIndexWidth(disk, files, dat);
         prepareIndex(dat, version, firstRecordAt, datBytes > firstRecordAt, writable);
         LoadedIndex loaded = loadIndex(dat, version, firstRecordAt, datBytes, writable);
         try {
@@ -230,9 +230,9 @@ public final class VolumeOpener {
             empty = loaded.replay().rows() == 0 && datBytes > firstRecordAt;
             IndexCheck check = loaded.replay().check(dat, files.dat(), loaded.file());
             boolean broken = empty || loaded.replay().hasHoles() || loaded.replay().lacksFirstRecords(firstRecordAt)
-                    || check.isIndexDamaged();
+                    || check.isIndexCorrupt();
             if (!broken || !writable) {
-                check.contradiction().ifPresent(problem -> damaged(files.dat() + " and " + files.idx() + " are inconsistent: " + problem));
+                check.conflict().ifPresent(problem -> markCorrupt(files.dat() + " and " + files.idx() + " are inconsistent: " + problem));
                 return loaded;
             }
         } catch (IOException | RuntimeException | Error failed) {
@@ -247,14 +247,14 @@ public final class VolumeOpener {
     private long firstRecordAt(long datBytes, Superblock superblock, RecordVersion version) {
         long firstRecord = superblock.firstRecordAt(version);
         if (firstRecord <= datBytes) return firstRecord;
-        damaged(files.dat() + ": the superblock declares " + superblock.extraBytes() + " extra bytes, but the file is only " + datBytes + " bytes long");
+        markCorrupt(files.dat() + ": the superblock declares " + superblock.extraBytes() + " extra bytes, but the file is only " + datBytes + " bytes long");
         return Superblock.BYTES;
     }
 
     private RecordVersion version(DiskFile dat, Superblock superblock, VolumeInfo info) throws IOException {
         RecordVersion bySuperblock = superblock.version();
         if (info.version() == 0 || info.version() == bySuperblock.number()) return bySuperblock;
-        damaged("version mismatch: " + files.vif() + " has version " + info.version() + ", but the superblock of " + files.dat() + " has version " + bySuperblock.number() + "; fix the incorrect file");
+        markCorrupt("version mismatch: " + files.vif() + " has version " + info.version() + ", but the superblock of " + files.dat() + " has version " + bySuperblock.number() + "; fix the incorrect file");
         Optional<RecordVersion> byInfo = RecordVersion.of(info.version());
         if (byInfo.isEmpty()) return bySuperblock;
         return new RecordVersionChoice(dat, files.dat()).between(byInfo.get(), bySuperblock, superblock);
@@ -265,7 +265,7 @@ public final class VolumeOpener {
         try {
             return ReplicaPlacement.parse(info.replication());
         } catch (IllegalArgumentException unknown) {
-            damaged(files.vif() + ": " + unknown.getMessage());
+            markCorrupt(files.vif() + ": " + unknown.getMessage());
             return superblock.placement();
         }
     }
@@ -274,7 +274,7 @@ public final class VolumeOpener {
             throws IOException {
         if (hasIndex || disk.exists(files.idx())) return;
         if (!writable) {
-            throw new RefusedVolumeException(files.idx() + " is missing and " + files.dat() + " is not writable; make it writable so that the index can be rebuilt");
+            throw new VolumeRejectedException(files.idx() + " is missing and " + files.dat() + " is not writable; make it writable so that the index can be rebuilt");
         }
         if (hasRecords) {
             rebuildIndex(dat, version, firstRecordAt, "missing");
@@ -286,10 +286,10 @@ public final class VolumeOpener {
     private void rebuildIndex(DiskFile dat, RecordVersion version, long firstRecordAt, String reason) throws IOException {
         LOG.warn("{} is {}; rebuilding it from the data file", files.idx(), reason);
         try {
-            Optional<String> damage = IndexRebuild.run(disk, files, dat, version, firstRecordAt);
-            damage.ifPresent(problem -> damaged(files.dat() + ": " + problem));
+            Optional<String> corruption = IndexRebuild.run(disk, files, dat, version, firstRecordAt);
+            corruption.ifPresent(problem -> markCorrupt(files.dat() + ": " + problem));
         } catch (DiskFullException full) {
-            throw new RefusedVolumeException(files.idx() + " is " + reason + " and there is not enough disk space to rebuild it;" + " free up space, then restart the server or mount the volume");
+            throw new VolumeRejectedException(files.idx() + " is " + reason + " and there is not enough disk space to rebuild it;" + " free up space, then restart the server or mount the volume");
         }
     }
 
@@ -299,8 +299,8 @@ public final class VolumeOpener {
         IndexReplay replay = loaded.replay();
         long lastEpochNanos = check(generation, replay);
         long end = roundUp(datBytes);
-        if (writable && !readOnly.has(ReadOnlyCause.DAMAGED)) {
-            long from = replay.namesRecords() ? replay.end() : firstRecordAt;
+        if (writable && !readOnly.has(ReadOnlyCause.CORRUPT)) {
+            long from = replay.hasRecords() ? replay.end() : firstRecordAt;
             end = repairTail(generation, datBytes, replay, from, lastEpochNanos);
             lastEpochNanos = check(generation, replay);
         }
@@ -315,7 +315,7 @@ public final class VolumeOpener {
         }
         // A SeaweedFS vacuum sorts records by key and keeps their timestamps, but a volume that was never vacuumed is
         // in timestamp order.
-        if (generation.revision == 0 && replay.isAscending()) generation.order(AppendTimes.Order.EVERYWHERE);
+        if (generation.revision == 0 && replay.isAscending()) generation.order(AppendTimes.Order.FULLY_ORDERED);
         long modified = disk.modifiedEpochSeconds(files.dat());
         long latest = AppendTimes.latest(generation, lastEpochNanos, modified);
         AppendLog log = new AppendLog(generation, end, replay.rows() * IndexRow.BYTES, latest);
@@ -351,7 +351,7 @@ public final class VolumeOpener {
                     .run(from, datBytes, lastEpochNanos);
         } catch (IOException failed) {
             // Serve the readable part anyway, because torn tails are common on a full disk.
-            damaged(files.dat() + ": failed to repair the torn tail after offset " + from + " (" + failed.getMessage() + "); free up space or check the disk, then restart the server");
+            markCorrupt(files.dat() + ": failed to repair the torn tail after offset " + from + " (" + failed.getMessage() + "); free up space or check the disk, then restart the server");
             return roundUp(generation.dat.size());
         }
     }
@@ -359,24 +359,24 @@ public final class VolumeOpener {
     /** Verifies the record that ends last and returns its timestamp. */
     private long check(FileGeneration generation, IndexReplay replay) throws IOException {
         if (replay.reachesBeyond()) {
-            damaged(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key " + Long.toHexString(replay.beyondKey()) + " extends past the end of the file");
+            markCorrupt(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key " + Long.toHexString(replay.beyondKey()) + " extends past the end of the file");
         }
-        if (!replay.namesRecords()) return 0;
+        if (!replay.hasRecords()) return 0;
         long offset = replay.lastOffset();
         int bodyBytes = Math.max(0, IndexEntry.bodyBytes(replay.lastEntry()));
         try {
             return RecordReader.verify(generation.dat, files.dat(), generation.version, offset, replay.lastKey(), bodyBytes)
                     .appendEpochNanos();
-        } catch (DamagedRecordException damage) {
-            damaged("the last indexed record (key " + Long.toHexString(replay.lastKey()) + ") is corrupt: " + damage.getMessage());
+        } catch (CorruptRecordException corruption) {
+            markCorrupt("the last indexed record (key " + Long.toHexString(replay.lastKey()) + ") is corrupt: " + corruption.getMessage());
             return 0;
         }
     }
 
-    private void damaged(String problem) {
-        if (readOnly.has(ReadOnlyCause.DAMAGED)) return;
+    private void markCorrupt(String problem) {
+        if (readOnly.has(ReadOnlyCause.CORRUPT)) return;
         LOG.error("opening {} read-only: {}", files.dat(), problem);
-        readOnly = readOnly.with(ReadOnlyCause.DAMAGED, problem);
+        readOnly = readOnly.with(ReadOnlyCause.CORRUPT, problem);
     }
 
     private static long roundUp(long bytes) {

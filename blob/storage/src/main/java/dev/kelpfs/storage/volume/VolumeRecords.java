@@ -5,7 +5,7 @@ import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
@@ -65,7 +65,7 @@ public final class VolumeRecords {
      *     length
      */
     public Optional<AppendResult> restore(NeedleKey key, RawRecord record) throws IOException {
-        return storeIf(entry -> IndexEntry.isLive(entry) && IndexEntry.bodyBytes(entry) == record.bodyBytes() && isDamaged(key, entry),
+        return storeIf(entry -> IndexEntry.isLive(entry) && IndexEntry.bodyBytes(entry) == record.bodyBytes() && isCorrupt(key, entry),
                 key, record, Durability.POWER_LOSS);
     }
 
@@ -84,12 +84,12 @@ public final class VolumeRecords {
      * @return empty, without deleting anything, if it has changed
      */
     public Optional<DeleteResult> delete(NeedleKey key, IndexState expected) throws IOException {
-        boolean[] isOther = new boolean[1];
+        boolean[] hasChanged = new boolean[1];
         DeleteResult result = volume.delete(() -> {
-            isOther[0] = !isCurrent(expected, find(key));
-            return isOther[0] ? DeleteResult.NotFound.ANSWER : volume.writer().delete(key, Optional.empty(), true);
+            hasChanged[0] = !isCurrent(expected, find(key));
+            return hasChanged[0] ? DeleteResult.NotFound.INSTANCE : volume.writer().delete(key, Optional.empty(), true);
         }, Durability.PROCESS_DEATH);
-        return isOther[0] ? Optional.empty() : Optional.of(result);
+        return hasChanged[0] ? Optional.empty() : Optional.of(result);
     }
 
     /**
@@ -107,12 +107,12 @@ public final class VolumeRecords {
     }
 
     private Optional<AppendResult> storeIf(Condition condition, NeedleKey key, RawRecord record, Durability durability) throws IOException {
-        boolean[] isRefused = new boolean[1];
+        boolean[] isRejected = new boolean[1];
         AppendResult result = volume.append(() -> {
-            isRefused[0] = !condition.holds(find(key));
-            return isRefused[0] ? new AppendResult.Unchanged(0, 0) : volume.writer().append(key, record);
+            isRejected[0] = !condition.holds(find(key));
+            return isRejected[0] ? new AppendResult.Unchanged(0, 0) : volume.writer().append(key, record);
         }, durability);
-        return isRefused[0] ? Optional.empty() : Optional.of(result);
+        return isRejected[0] ? Optional.empty() : Optional.of(result);
     }
 
     private long find(NeedleKey key) {
@@ -125,12 +125,12 @@ public final class VolumeRecords {
         return !IndexEntry.isLive(entry) && (entry == IndexEntry.ABSENT) == (expected.entry == IndexEntry.ABSENT);
     }
 
-    private boolean isDamaged(NeedleKey key, long entry) throws IOException {
+    private boolean isCorrupt(NeedleKey key, long entry) throws IOException {
         FileGeneration generation = volume.log().generation;
         try {
             return !RecordReader.raw(generation.dat, generation.datPath, generation.version, IndexEntry.offset(entry),
                     IndexEntry.bodyBytes(entry)).metadata().key().equals(key);
-        } catch (DamagedRecordException damaged) {
+        } catch (CorruptRecordException corrupt) {
             return true;
         }
     }

@@ -87,10 +87,10 @@ public final class VolumeRewrite implements AutoCloseable {
      * @param ends the end offsets of the current files when the copy began
      * @param readListener notified of all bytes read
      */
-    public DroppedRecordCheck checkDroppedRecords(Ends ends, DroppedRecordCheck.Reading reading) throws IOException {
+    public DroppedRecordCheck checkDroppedRecords(Ends ends, DroppedRecordCheck.ReadListener readListener) throws IOException {
         long firstRecord = Superblock.read(source.dat, source.datPath).firstRecordAt(source.version);
         return new DroppedRecordCheck(source.dat, source.version, source.index, files(),
-                firstRecord <= ends.datEnd() ? firstRecord : Superblock.BYTES, ends.datEnd(), reading);
+                firstRecord <= ends.datEnd() ? firstRecord : Superblock.BYTES, ends.datEnd(), readListener);
     }
 
     /** Creates an empty index for the new files. */
@@ -115,7 +115,7 @@ public final class VolumeRewrite implements AutoCloseable {
     }
 
     /** Runs a read of the current files and reports any device failure to the volume. */
-    public <T> T reading(DiskWork<T> work) throws IOException {
+    public <T> T readListener(DiskWork<T> work) throws IOException {
         return volume.guarded(work);
     }
 
@@ -132,7 +132,7 @@ public final class VolumeRewrite implements AutoCloseable {
     }
 
     /** Makes the volume read-only because only some of its files were replaced. */
-    public void halfDone(String reason) {
+    public void markHalfSwapped(String reason) {
         volume.disableWrites(ReadOnlyCause.HALF_VACUUMED, reason);
     }
 

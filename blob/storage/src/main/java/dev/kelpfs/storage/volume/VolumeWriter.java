@@ -9,7 +9,7 @@ import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.VolumeCounters;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.RawRecord;
 import java.io.IOException;
@@ -90,7 +90,7 @@ final class VolumeWriter {
         Cookie cookie = draft.cookie();
         long before = generation.index.find(keyBits);
         if (before != IndexEntry.ABSENT) {
-            if (!prior.load(generation, keyBits, before, mayBlock)) return AppendResult.Busy.ANSWER;
+            if (!prior.load(generation, keyBits, before, mayBlock)) return AppendResult.Busy.INSTANCE;
             // A file with a TTL is always rewritten, which restarts its TTL.
             if (draft.ttl().isNone() && IndexEntry.isLive(before) && IndexEntry.bodyBytes(before) > 0) {
                 switch (prior.compareTo(draft, mayBlock)) {
@@ -98,7 +98,7 @@ final class VolumeWriter {
                         return new AppendResult.Unchanged(draft.dataBytes(), draft.checksum());
                     }
                     case WOULD_BLOCK -> {
-                        return AppendResult.Busy.ANSWER;
+                        return AppendResult.Busy.INSTANCE;
                     }
                     case NO -> { }
                 }
@@ -107,9 +107,9 @@ final class VolumeWriter {
             if (!cookie.equals(prior.cookie())) return new AppendResult.WrongCookie();
         }
         long nanos = now();
-        AppendResult refusal = store(keyBits, draft.bodyBytes(generation.version), log.encoder.encode(draft, cookie, nanos), nanos,
+        AppendResult rejection = store(keyBits, draft.bodyBytes(generation.version), log.encoder.encode(draft, cookie, nanos), nanos,
                 draft.checksum());
-        return refusal != null ? refusal : new AppendResult.Stored(draft.dataBytes(), draft.checksum(), nanos);
+        return rejection != null ? rejection : new AppendResult.Stored(draft.dataBytes(), draft.checksum(), nanos);
     }
 
     /**
@@ -122,10 +122,10 @@ final class VolumeWriter {
         long before = log.generation.index.find(key.bits());
         boolean replaces = IndexEntry.isLive(before);
         boolean intact = replaces && isIntact(key.bits(), before);
-        if (intact && prior.holds(record)) return new AppendResult.Unchanged(dataBytes, checksum);
+        if (intact && prior.matches(record)) return new AppendResult.Unchanged(dataBytes, checksum);
         long nanos = now();
-        AppendResult refusal = store(key.bits(), record.bodyBytes(), log.encoder.encode(record, key.bits(), nanos), nanos, checksum);
-        if (refusal != null) return refusal;
+        AppendResult rejection = store(key.bits(), record.bodyBytes(), log.encoder.encode(record, key.bits(), nanos), nanos, checksum);
+        if (rejection != null) return rejection;
         // The checksum that was included in the hashes is no longer readable.
         if (replaces && !intact) dataHashes = new DataHashes(0);
         return new AppendResult.Stored(dataBytes, checksum, nanos);
@@ -139,7 +139,7 @@ final class VolumeWriter {
                 RecordReader.verify(generation.dat, generation.datPath, generation.version, IndexEntry.offset(entry), keyBits, bodyBytes);
             }
             return prior.load(generation, keyBits, entry, true);
-        } catch (DamagedRecordException damaged) {
+        } catch (CorruptRecordException corrupt) {
             return false;
         }
     }
@@ -171,11 +171,11 @@ final class VolumeWriter {
         FileGeneration generation = log.generation;
         long keyBits = key.bits();
         long before = generation.index.find(keyBits);
-        if (!IndexEntry.isLive(before)) return DeleteResult.NotFound.ANSWER;
+        if (!IndexEntry.isLive(before)) return DeleteResult.NotFound.INSTANCE;
         int bodyBytes = IndexEntry.bodyBytes(before);
         // As in SeaweedFS, a needle without data is deleted without reading its record.
         if (bodyBytes > 0) {
-            if (!prior.load(generation, keyBits, before, mayBlock)) return DeleteResult.Busy.ANSWER;
+            if (!prior.load(generation, keyBits, before, mayBlock)) return DeleteResult.Busy.INSTANCE;
             if (requiredCookie.isPresent() && !requiredCookie.get().equals(prior.cookie())) return new DeleteResult.WrongCookie();
         }
         long nanos = now();

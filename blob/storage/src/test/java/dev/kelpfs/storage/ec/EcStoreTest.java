@@ -34,15 +34,15 @@ class EcStoreTest {
     private static final VolumeName SEVEN = VolumeName.parse("7").orElseThrow();
     private static final Path DATA = Path.of("/data");
 
-    private CodedVolumes volumes = new CodedVolumes(CodedVolumes.SMALL, "/data");
+    private EcFixture volumes = new EcFixture(EcFixture.SMALL, "/data");
     private final Seed seed = new Seed(21);
 
     EcStoreTest() throws IOException {}
 
     /** A fully erasure-coded volume and its contents. */
-    private record Coded(EcStore store, EcVolume volume, Map<Long, byte[]> files) {}
+    private record Encoded(EcStore store, EcVolume volume, Map<Long, byte[]> files) {}
 
-    private Coded coded(int... sizes) throws IOException {
+    private Encoded encoded(int... sizes) throws IOException {
         Map<Long, byte[]> files = new TreeMap<>();
         Volume plain = volumes.create("7");
         for (int i = 0; i < sizes.length; i++) {
@@ -50,7 +50,7 @@ class EcStoreTest {
             long key = (i % 3 == 0 ? -1L - i : 1000L - i);
             byte[] content = seed.bytes(sizes[i]);
             files.put(key, content);
-            CodedVolumes.put(plain, key, content);
+            EcFixture.put(plain, key, content);
         }
         plain.markReadOnly(false, true);
         EcStore store = volumes.store();
@@ -58,7 +58,7 @@ class EcStoreTest {
         plain.unmount(true);
         VolumeRemoval.removeAll(volumes.disk, plain.files());
         store.load();
-        return new Coded(store, store.volume(SEVEN.id()).orElseThrow(), files);
+        return new Encoded(store, store.volume(SEVEN.id()).orElseThrow(), files);
     }
 
     private static ShardSource local(EcVolume volume) {
@@ -90,14 +90,14 @@ class EcStoreTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 456, 460, 468, 5060, 5068, 5076, 5084, 5200, 40_900, 40_908, 40_916, 40_924, 46_000, 81_868, 81_876, 90_000})
-    void filesOfEveryLengthAreReadFromShards(int size) throws Exception {
-        Coded coded = coded(size, 100, 3000);
+    void readsFilesOfAnySizeFromShards(int size) throws Exception {
+        Encoded encoded = encoded(size, 100, 3000);
         assertThat(volumes.disk.exists(DATA.resolve("7.dat"))).isFalse();
-        assertAllReadable(coded.volume, coded.files);
-        assertThat(read(coded.volume, 17)).isEmpty();
+        assertAllReadable(encoded.volume, encoded.files);
+        assertThat(read(encoded.volume, 17)).isEmpty();
 
-        assertThat(coded.store.decode(coded.volume, local(coded.volume), () -> false)).isEqualTo(3);
-        assertAllReadable(volumes.open("7"), coded.files);
+        assertThat(encoded.store.decode(encoded.volume, local(encoded.volume), () -> false)).isEqualTo(3);
+        assertAllReadable(volumes.open("7"), encoded.files);
     }
 
     private static void assertAllReadable(Volume plain, Map<Long, byte[]> files) throws IOException {
@@ -109,26 +109,26 @@ class EcStoreTest {
     }
 
     @Test
-    void aVolumeThatNeverHadAFileHasShardsToo() throws Exception {
-        Coded coded = coded();
-        assertThat(coded.volume.shardBits()).isEqualTo(ShardRatio.DEFAULT.allBits());
-        assertThat(read(coded.volume, 17)).isEmpty();
-        coded.store.close();
+    void encodesEmptyVolume() throws Exception {
+        Encoded encoded = encoded();
+        assertThat(encoded.volume.shardBits()).isEqualTo(ShardRatio.DEFAULT.allBits());
+        assertThat(read(encoded.volume, 17)).isEmpty();
+        encoded.store.close();
         volumes.disk.delete(shard(0));
-        assertThat(coded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(1);
+        assertThat(encoded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(1);
     }
 
     /** Covers all 1470 combinations. */
     @Test
-    void everyLossOfUpToFourShardsIsRebuilt() throws Exception {
-        Coded coded = coded(460, 1, 3000);
+    void rebuildsAnyLossOfUpToFourShards() throws Exception {
+        Encoded encoded = encoded(460, 1, 3000);
         List<byte[]> before = new ArrayList<>();
         for (int number = 0; number < 14; number++) before.add(volumes.bytes(shard(number)));
-        coded.store.close();
+        encoded.store.close();
         for (int lost = 1; lost < 1 << 14; lost++) {
             if (Integer.bitCount(lost) > 4) continue;
             for (int number : ShardBits.numbers(lost)) volumes.disk.delete(shard(number));
-            assertThat(coded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(lost);
+            assertThat(encoded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(lost);
             for (int number : ShardBits.numbers(lost)) {
                 assertThat(volumes.bytes(shard(number))).as("shard %d, lost mask %x", number, lost).isEqualTo(before.get(number));
             }
@@ -136,10 +136,10 @@ class EcStoreTest {
     }
 
     @Test
-    void aVolumeOfCompleteRowsHasNoSmallBlocks() {
-        long row = 10 * CodedVolumes.SMALL.large();
+    void volumeOfFullRowsHasNoSmallBlocks() {
+        long row = 10 * EcFixture.SMALL.large();
         for (long datBytes : new long[] {0, 1, 5120, 5121, row - 1, row, row + 1, 2 * row, 2 * row + 5120}) {
-            StripeLayout layout = StripeLayout.ofDataFile(10, datBytes, CodedVolumes.SMALL);
+            StripeLayout layout = StripeLayout.ofDataFile(10, datBytes, EcFixture.SMALL);
             long smallRows = (datBytes % row + 5119) / 5120;
             assertThat(layout.shardBytes()).as("%d bytes", datBytes).isEqualTo(datBytes / row * 4096 + smallRows * 512);
             for (long at = 0; at < datBytes; at += 97) {
@@ -150,23 +150,23 @@ class EcStoreTest {
     }
 
     @Test
-    void lostAndDamagedShardsAreRebuilt() throws Exception {
-        Coded coded = coded(20_000, 30_000, 500);
+    void rebuildsMissingAndCorruptShards() throws Exception {
+        Encoded encoded = encoded(20_000, 30_000, 500);
         List<byte[]> before = new ArrayList<>();
         for (int number = 0; number < 14; number++) before.add(volumes.bytes(shard(number)));
-        coded.store.close();
+        encoded.store.close();
         for (int number : new int[] {0, 7, 12}) volumes.disk.delete(shard(number));
         byte[] flipped = before.get(3).clone();
         flipped[777] ^= 0x10;
         volumes.write(shard(3), flipped);
 
-        assertThat(coded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(1 | 1 << 7 | 1 << 12 | 1 << 3);
+        assertThat(encoded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(1 | 1 << 7 | 1 << 12 | 1 << 3);
         for (int number = 0; number < 14; number++) {
             assertThat(volumes.bytes(shard(number))).as("shard %d", number).isEqualTo(before.get(number));
         }
 
         for (int number = 0; number < 5; number++) volumes.disk.delete(shard(number));
-        assertThatThrownBy(() -> coded.store.rebuild(SEVEN, false, () -> false)).hasMessageContaining("only 9 intact shards, but a rebuild needs 10");
+        assertThatThrownBy(() -> encoded.store.rebuild(SEVEN, false, () -> false)).hasMessageContaining("only 9 intact shards, but a rebuild needs 10");
         assertThat(volumes.disk.list(DATA)).noneMatch(name -> name.endsWith(".tmp"));
     }
 
@@ -176,25 +176,25 @@ class EcStoreTest {
 
     @Test
     void deletionsSurviveRestartsAndDecoding() throws Exception {
-        Coded coded = coded(100, 20_000, 300, 400, 30_000);
-        coded.volume.delete(999, -1L);
-        coded.volume.delete(999);
-        assertThat(read(coded.volume, 999)).isEmpty();
-        assertThat(coded.volume.deletedFiles()).isEqualTo(2);
-        coded.files.remove(999L);
-        coded.files.remove(-1L);
-        coded.store.close();
+        Encoded encoded = encoded(100, 20_000, 300, 400, 30_000);
+        encoded.volume.delete(999, -1L);
+        encoded.volume.delete(999);
+        assertThat(read(encoded.volume, 999)).isEmpty();
+        assertThat(encoded.volume.deletedFiles()).isEqualTo(2);
+        encoded.files.remove(999L);
+        encoded.files.remove(-1L);
+        encoded.store.close();
 
         EcStore again = volumes.store();
         again.load();
         EcVolume volume = again.volume(SEVEN.id()).orElseThrow();
         assertThat(read(volume, -1)).isEmpty();
-        assertAllReadable(volume, coded.files);
+        assertAllReadable(volume, encoded.files);
 
         assertThat(again.decode(volume, local(volume), () -> false)).isEqualTo(3);
         Volume plain = volumes.open("7");
         assertThat(plain.readOnly().reasons()).isEmpty();
-        assertAllReadable(plain, coded.files);
+        assertAllReadable(plain, encoded.files);
         assertThat(plain.find(new NeedleKey(999))).isInstanceOf(FindResult.Deleted.class);
         plain.unmount(true);
         // The delete markers are in the data file, so an index rebuilt from that file alone includes them.
@@ -205,22 +205,22 @@ class EcStoreTest {
     }
 
     @Test
-    void aVolumeWithoutFilesIsNotDecoded() throws Exception {
-        Coded coded = coded(100);
-        coded.volume.delete(-1);
-        assertThat(coded.store.decode(coded.volume, local(coded.volume), () -> false)).isZero();
+    void doesNotDecodeVolumeWithoutLiveFiles() throws Exception {
+        Encoded encoded = encoded(100);
+        encoded.volume.delete(-1);
+        assertThat(encoded.store.decode(encoded.volume, local(encoded.volume), () -> false)).isZero();
         assertThat(volumes.disk.exists(DATA.resolve("7.dat"))).isFalse();
     }
 
     @Test
-    void shardsAreSpreadOverTheDisks() throws Exception {
-        volumes = new CodedVolumes(CodedVolumes.SMALL, "/data", "/more");
-        Coded coded = coded(20_000, 30_000);
-        coded.store.close();
+    void spreadsShardsAcrossDisks() throws Exception {
+        volumes = new EcFixture(EcFixture.SMALL, "/data", "/more");
+        Encoded encoded = encoded(20_000, 30_000);
+        encoded.store.close();
         EcStore again = volumes.store();
         assertThat(again.load()).isEmpty();
         EcVolume volume = again.volume(SEVEN.id()).orElseThrow();
-        assertAllReadable(volume, coded.files);
+        assertAllReadable(volume, encoded.files);
         assertThat(again.report()).extracting(EcShardReport::shardBits).containsExactly(0x1555, 0x2aaa);
         volume.delete(-1);
         assertThat(volumes.disk.exists(Path.of("/more/7.ecj"))).isTrue();
@@ -235,15 +235,15 @@ class EcStoreTest {
     }
 
     @Test
-    void shardsGoWhenTheirVolumeHasOutlivedItsTime() throws Exception {
+    void removesShardsAfterTtlExpires() throws Exception {
         Volume plain = volumes.create("7", Ttl.parse("3m"));
-        CodedVolumes.put(plain, 1, new byte[10]);
+        EcFixture.put(plain, 1, new byte[10]);
         plain.markReadOnly(false, true);
         volumes.store().encode(plain, ShardRatio.DEFAULT, () -> false);
         plain.unmount(true);
         VolumeRemoval.removeAll(volumes.disk, plain.files());
 
-        Instant end = CodedVolumes.CLOCK.instant().plusSeconds(180);
+        Instant end = EcFixture.CLOCK.instant().plusSeconds(180);
         EcStore inTime = volumes.storeAt(InstantSource.fixed(end));
         inTime.load();
         assertThat(inTime.removeExpired()).isEmpty();
@@ -257,23 +257,23 @@ class EcStoreTest {
 
     /** A server was offline while the volume was decoded, the file was stored again, and the volume was re-encoded. */
     @Test
-    void deletionsFromAnEarlierEncodingAreNotTakenOver() throws Exception {
-        Coded earlier = coded(10);
+    void ignoresDeletionsFromEarlierEncoding() throws Exception {
+        Encoded earlier = encoded(10);
         long key = earlier.files.keySet().iterator().next();
         earlier.volume.delete(key);
-        CodedVolumes away = volumes;
+        EcFixture offline = volumes;
 
-        volumes = new CodedVolumes(CodedVolumes.SMALL, "/data");
+        volumes = new EcFixture(EcFixture.SMALL, "/data");
         Volume plain = volumes.create("7");
-        CodedVolumes.put(plain, key, new byte[10]);
+        EcFixture.put(plain, key, new byte[10]);
         plain.markReadOnly(false, true);
-        EcStore store = volumes.storeAt(InstantSource.offset(CodedVolumes.CLOCK, Duration.ofDays(1)));
+        EcStore store = volumes.storeAt(InstantSource.offset(EcFixture.CLOCK, Duration.ofDays(1)));
         store.encode(plain, ShardRatio.DEFAULT, () -> false);
         store.mount(SEVEN, ShardRatio.DEFAULT.allBits());
         EcVolume later = store.volume(SEVEN.id()).orElseThrow();
 
         store.receiveDeletions(later, (suffix, target) -> {
-            volumes.write(target, away.bytes(DATA.resolve("7" + suffix)));
+            volumes.write(target, offline.bytes(DATA.resolve("7" + suffix)));
             return true;
         });
 
@@ -281,9 +281,9 @@ class EcStoreTest {
     }
 
     @Test
-    void aWritableVolumeCannotBeErasureCoded() throws Exception {
+    void rejectsEncodingOfWritableVolume() throws Exception {
         Volume plain = volumes.create("7");
-        CodedVolumes.put(plain, 1, new byte[10]);
+        EcFixture.put(plain, 1, new byte[10]);
         EcStore store = volumes.store();
         assertThatThrownBy(() -> store.encode(plain, ShardRatio.DEFAULT, () -> false)).hasMessageContaining("mark it read-only first");
         plain.markReadOnly(false, false);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ReedSolomonTest {
     /** Multiplies two field elements bit by bit, following the definition. */
-    private static int times(int one, int other) {
+    private static int multiply(int one, int other) {
         int product = 0;
         for (int factor = one, left = other; left != 0; left >>= 1) {
             if ((left & 1) != 0) product ^= factor;
@@ -32,7 +32,7 @@ class ReedSolomonTest {
 
     /** Combines three byte positions of the published test vectors. */
     @Test
-    void parityIsThatOfTheFormat() {
+    void parityMatchesTestVectors() {
         byte[][] data = bytes("0001ff", "010100", "020100", "030100", "040100", "050100", "060100", "070100", "080100", "090100");
         assertThat(encode(ShardRatio.DEFAULT, data)).isDeepEqualTo(bytes("0a019d", "0b0111", "0c01d3", "0d0120"));
         assertThat(encode(new ShardRatio(5, 5), bytes("0001", "0405", "0203", "0607", "0809")))
@@ -40,7 +40,7 @@ class ReedSolomonTest {
     }
 
     @Test
-    void everyParityByteIsTheSumOfItsProducts() {
+    void parityMatchesMatrixProduct() {
         int[][] factors = {
             {0x81, 0x96, 0xaf, 0xb8, 0xd2, 0xc4, 0xfe, 0xe8, 0x03, 0x02},
             {0x96, 0x81, 0xb8, 0xaf, 0xc4, 0xd2, 0xe8, 0xfe, 0x02, 0x03},
@@ -55,7 +55,7 @@ class ReedSolomonTest {
             for (int row = 0; row < factors.length; row++) {
                 for (int i = 0; i < length; i++) {
                     int sum = 0;
-                    for (int column = 0; column < data.length; column++) sum ^= times(factors[row][column], data[column][i] & 0xff);
+                    for (int column = 0; column < data.length; column++) sum ^= multiply(factors[row][column], data[column][i] & 0xff);
                     assertThat(parity[row][i] & 0xff).as("length %d, row %d, position %d", length, row, i).isEqualTo(sum);
                 }
             }
@@ -64,7 +64,7 @@ class ReedSolomonTest {
 
     /** Covers all 1471 ways to lose up to four of fourteen shards. */
     @Test
-    void anyTenShardsGiveAllOthers() {
+    void anyTenShardsRebuildTheRest() {
         int length = 40;
         byte[][] all = new byte[14][];
         byte[][] data = new byte[10][length];
@@ -79,9 +79,9 @@ class ReedSolomonTest {
             int from = 0;
             for (int number : Arrays.copyOf(ShardBits.numbers(~lost & 0x3fff), 10)) from |= 1 << number;
             byte[][] given = select(all, from);
-            byte[][] made = new byte[Integer.bitCount(lost)][length];
-            ReedSolomon.of(ShardRatio.DEFAULT).compute(from, given, lost, made, length);
-            assertThat(made).as("lost %s", Integer.toBinaryString(lost)).isDeepEqualTo(select(all, lost));
+            byte[][] rebuilt = new byte[Integer.bitCount(lost)][length];
+            ReedSolomon.of(ShardRatio.DEFAULT).compute(from, given, lost, rebuilt, length);
+            assertThat(rebuilt).as("lost %s", Integer.toBinaryString(lost)).isDeepEqualTo(select(all, lost));
         }
         assertThat(ways).isEqualTo(14 + 91 + 364 + 1001);
     }

@@ -19,7 +19,7 @@ class ExpectedKeysTest {
 
     private final SplittableRandom random = Seed.announced("ExpectedKeysTest").random();
 
-    private static long guess(IntToLongFunction keys, IntToLongFunction entries) throws IOException {
+    private static long estimate(IntToLongFunction keys, IntToLongFunction entries) throws IOException {
         ByteBuffer rows = ByteBuffer.allocate(ROWS * IndexRow.BYTES);
         for (int i = 0; i < ROWS; i++) IndexRow.encode(rows, keys.applyAsLong(i), entries.applyAsLong(i));
         try (DiskFile idx = new MemoryDisk().open(Path.of("/1.idx"), Open.CREATE_NEW)) {
@@ -29,19 +29,19 @@ class ExpectedKeysTest {
     }
 
     @Test
-    void consecutiveKeysAreAsManyAsRows() throws IOException {
+    void estimatesOneKeyPerRowForAscendingKeys() throws IOException {
         // Concurrent writers append keys slightly out of order.
-        assertThat(guess(i -> 7L * i + 100 + random.nextInt(100), _ -> LIVE)).isBetween(ROWS * 98L / 100, (long) ROWS);
+        assertThat(estimate(i -> 7L * i + 100 + random.nextInt(100), _ -> LIVE)).isBetween(ROWS * 98L / 100, (long) ROWS);
     }
 
     @Test
-    void rowsOfKeysThatWereThereBeforeDoNotCount() throws IOException {
-        assertThat(guess(i -> i % 10 == 0 ? random.nextInt(1, i + 2) : i + 1, i -> i % 10 == 5 ? IndexEntry.deleted(LIVE) : LIVE))
+    void ignoresOverwritesAndDeletes() throws IOException {
+        assertThat(estimate(i -> i % 10 == 0 ? random.nextInt(1, i + 2) : i + 1, i -> i % 10 == 5 ? IndexEntry.deleted(LIVE) : LIVE))
                 .isBetween(ROWS * 78L / 100, ROWS * 82L / 100);
     }
 
     @Test
-    void forUnorderedKeysTheEstimateIsMostOfTheRows() throws IOException {
-        assertThat(guess(_ -> random.nextLong() | 1, _ -> LIVE)).isEqualTo(ROWS * 3L / 4);
+    void estimatesThreeQuartersOfRowsForUnorderedKeys() throws IOException {
+        assertThat(estimate(_ -> random.nextLong() | 1, _ -> LIVE)).isEqualTo(ROWS * 3L / 4);
     }
 }

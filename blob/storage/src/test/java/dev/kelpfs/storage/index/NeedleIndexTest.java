@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NeedleIndexTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void answersLikeAMap(long seed) {
+    void behavesLikeMap(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Map<Long, Long> model = new HashMap<>();
         int keys = 1 << random.nextInt(1, 17);
@@ -44,9 +44,9 @@ class NeedleIndexTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "1000, true", "30000, false", "30000, true", "10000000, false", "10000000, true"})
-    void rowsPutInBatchesEndAsRowsPutOneByOne(int expected, boolean twoThreads) {
+    void batchedPutsMatchIndividualPuts(int expected, boolean twoThreads) {
         SplittableRandom random = new SplittableRandom(expected);
-        Map<Long, List<Long>> befores = new HashMap<>();
+        Map<Long, List<Long>> previousEntries = new HashMap<>();
         Map<Long, List<Long>> batched = new HashMap<>();
         try (NeedleIndex one = new NeedleIndex(11); NeedleIndex other = new NeedleIndex(12, 5_000)) {
             RowBatch batch = new RowBatch(other, expected, twoThreads,
@@ -55,7 +55,7 @@ class NeedleIndexTest {
                 long key = random.nextInt(8_000);
                 boolean deletion = random.nextInt(4) == 0;
                 long entry = IndexEntry.of(deletion && random.nextBoolean() ? 0 : 8L * i, deletion ? -1 : random.nextInt(3));
-                befores.computeIfAbsent(key, _ -> new ArrayList<>()).add(one.apply(key, entry));
+                previousEntries.computeIfAbsent(key, _ -> new ArrayList<>()).add(one.apply(key, entry));
                 batch.add(key, entry);
             }
             batch.close();
@@ -64,21 +64,21 @@ class NeedleIndexTest {
             Map<Long, Long> otherContent = new HashMap<>();
             other.forEach(otherContent::put);
             assertThat(otherContent).isEqualTo(content);
-            assertThat(batched).isEqualTo(befores);
+            assertThat(batched).isEqualTo(previousEntries);
             assertThat(content.values()).anyMatch(IndexEntry::isLive).anyMatch(entry -> !IndexEntry.isLive(entry));
         }
     }
 
     @Test
-    void withoutASecondThreadOneLoadsTheIndexAlone() {
-        Thread refused = new Thread() {
+    void loadsOnOneThreadIfSecondCannotStart() {
+        Thread unstartable = new Thread() {
             @Override
             public void start() {
                 throw new OutOfMemoryError("unable to create native thread");
             }
         };
         try (NeedleIndex index = new NeedleIndex(13)) {
-            RowBatch batch = new RowBatch(index, 100_000, true, (_, _, _) -> {}, _ -> refused);
+            RowBatch batch = new RowBatch(index, 100_000, true, (_, _, _) -> {}, _ -> unstartable);
             for (int key = 1; key <= 100_000; key++) batch.add(key, IndexEntry.of(8L * key, key));
             batch.close();
             assertThat(index.count()).isEqualTo(100_000);
@@ -115,7 +115,7 @@ class NeedleIndexTest {
     }
 
     @Test
-    void scramblingCanBeUndone() {
+    void scramblingIsReversible() {
         SplittableRandom random = new SplittableRandom(7);
         for (int i = 0; i < 100_000; i++) {
             KeyScrambler scrambler = new KeyScrambler(random.nextLong());

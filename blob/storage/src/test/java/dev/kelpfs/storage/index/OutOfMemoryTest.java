@@ -18,43 +18,43 @@ import org.junit.jupiter.api.Test;
  */
 class OutOfMemoryTest {
     /** Stands in for OutOfMemoryError, which would abort the test framework. */
-    private static final class NoMemory extends Error {
+    private static final class SimulatedOutOfMemoryError extends Error {
         private static final long serialVersionUID = 1L;
     }
 
     /** Fails each allocation once. */
-    private static final class Scarce implements SegmentAllocator {
+    private static final class FailingAllocator implements SegmentAllocator {
         private final Arena arena = Arena.ofAuto();
-        private boolean refused;
-        private int refusals;
+        private boolean rejected;
+        private int rejections;
 
         @Override
         public MemorySegment allocate(long bytes, long alignment) {
-            refused = !refused;
-            if (!refused) return arena.allocate(bytes, alignment);
-            refusals++;
-            throw new NoMemory();
+            rejected = !rejected;
+            if (!rejected) return arena.allocate(bytes, alignment);
+            rejections++;
+            throw new SimulatedOutOfMemoryError();
         }
     }
 
     @Test
-    void aFailedInsertKeepsAllEntries() {
+    void failedInsertKeepsAllEntries() {
         SplittableRandom random = Seed.announced("OutOfMemoryTest").random();
-        Scarce memory = new Scarce();
+        FailingAllocator memory = new FailingAllocator();
         Map<Long, Long> model = new HashMap<>();
         int failed = 0;
-        assertThatExceptionOfType(NoMemory.class).isThrownBy(() -> new NeedleIndex(1, 0, new SlotStore(memory)));
+        assertThatExceptionOfType(SimulatedOutOfMemoryError.class).isThrownBy(() -> new NeedleIndex(1, 0, new SlotStore(memory)));
         try (NeedleIndex index = new NeedleIndex(random.nextLong(), 0, new SlotStore(memory))) {
             for (int i = 1; i <= 60_000; i++) {
                 long key = random.nextInt(3) == 0 ? random.nextLong() : i;
                 long entry = IndexEntry.of(8L * i, random.nextInt(1000));
                 while (!put(index, key, entry)) {
                     failed++;
-                    isLike(model, index);
+                    assertMatches(model, index);
                 }
                 model.put(key, entry);
             }
-            isLike(model, index);
+            assertMatches(model, index);
         }
         assertThat(failed).isGreaterThan(60);
     }
@@ -63,12 +63,12 @@ class OutOfMemoryTest {
         try {
             index.put(key, entry);
             return true;
-        } catch (NoMemory none) {
+        } catch (SimulatedOutOfMemoryError none) {
             return false;
         }
     }
 
-    private static void isLike(Map<Long, Long> model, NeedleIndex index) {
+    private static void assertMatches(Map<Long, Long> model, NeedleIndex index) {
         assertThat(index.count()).isEqualTo(model.size());
         for (var each : model.entrySet()) {
             if (index.find(each.getKey()) != each.getValue()) throw new AssertionError("key " + each.getKey() + " is missing");
@@ -79,9 +79,9 @@ class OutOfMemoryTest {
     }
 
     @Test
-    void anIndexWithoutMemoryIsEmpty() {
-        Scarce memory = new Scarce();
-        assertThatExceptionOfType(NoMemory.class).isThrownBy(() -> new NeedleIndex(1, 100_000, new SlotStore(memory)));
-        assertThat(memory.refusals).isEqualTo(1);
+    void constructorFailsOnFirstFailedAllocation() {
+        FailingAllocator memory = new FailingAllocator();
+        assertThatExceptionOfType(SimulatedOutOfMemoryError.class).isThrownBy(() -> new NeedleIndex(1, 100_000, new SlotStore(memory)));
+        assertThat(memory.rejections).isEqualTo(1);
     }
 }

@@ -20,7 +20,7 @@ class RowsByOffsetTest {
     private record Row(long number, long key, long entry) {}
 
     @Test
-    void givesAllRowsInTheOrderOfTheirOffsetsWhateverTheSizeOfABatch() throws Exception {
+    void returnsRowsInOffsetOrderForAnyBatchSize() throws Exception {
         SplittableRandom random = Seed.announced("RowsByOffsetTest").random();
         MemoryDisk disk = new MemoryDisk();
         for (int run = 0; run < 100; run++) {

@@ -68,7 +68,7 @@ class GoldenRecordTest {
     }
 
     @Test
-    void acceptsTheLegacyChecksumAndShowsThePlainOne() throws Exception {
+    void acceptsLegacyChecksumAndReportsPlainOne() throws Exception {
         assertThat(NeedleChecksum.legacy(0xc99465aa)).isEqualTo(0x6dd87e00);
         String legacy = NAMED.replace("c9 94 65 aa", "6d d8 7e 00");
         assertThat(decode(legacy, RecordVersion.V3, 1, 0x26).metadata().checksum()).isEqualTo(0xc99465aa);
@@ -141,7 +141,7 @@ class GoldenRecordTest {
     }
 
     @Test
-    void dataMayComeInPieces() {
+    void encodesDataFromMultipleBuffers() {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(0x637037d6))
                 .data(List.of(bytes("hel"), ByteBuffer.allocateDirect(0), bytes("lo world")))
                 .name("a.txt").mime("text/plain").lastModified(1_700_000_000).build();
@@ -149,7 +149,7 @@ class GoldenRecordTest {
     }
 
     @Test
-    void namesThatDoNotFitAreLeftOut() throws Exception {
+    void omitsOversizedMetadata() throws Exception {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(2)).data(bytes("x"))
                 .name("ä".repeat(128)).mime("m".repeat(255)).pairs(new byte[65_536]).build();
         byte[] record = encode(RecordVersion.V3, draft, 1);
@@ -160,19 +160,19 @@ class GoldenRecordTest {
     }
 
     @Test
-    void everyFlippedBitOfDataOrLengthsIsNoticed() {
+    void detectsAnyBitFlipInDataOrLengths() {
         byte[] good = hex(NAMED);
         // The data is followed by flags, name, MIME type and timestamp, which no checksum covers.
         for (int bit = 32; bit < 31 * 8; bit++) {
             byte[] bad = good.clone();
             bad[bit / 8] ^= (byte) (1 << bit % 8);
             assertThatThrownBy(() -> NeedleRecord.parse(ByteBuffer.wrap(bad), RecordVersion.V3, 1, 0x26, FILE, 8))
-                    .isInstanceOf(DamagedRecordException.class).hasMessageContaining("golden.dat at 8");
+                    .isInstanceOf(CorruptRecordException.class).hasMessageContaining("golden.dat at 8");
         }
     }
 
     @Test
-    void damagedMetadataNeverReadsOutsideTheBody() {
+    void corruptMetadataNeverReadsOutsideBody() {
         byte[] good = hex(NAMED);
         for (int at = 0; at < good.length; at++) {
             for (int value = 0; value < 256; value++) {
@@ -183,20 +183,20 @@ class GoldenRecordTest {
                             NeedleRecord.parse(ByteBuffer.wrap(bad), RecordVersion.V3, 1, 0x26, FILE, 8).metadata();
                     assertThat(metadata.name().length() + metadata.mime().length() + metadata.pairs().remaining())
                             .isLessThan(0x26);
-                } catch (DamagedRecordException noticed) {
-                    assertThat(noticed.offset()).isEqualTo(8);
+                } catch (CorruptRecordException detected) {
+                    assertThat(detected.offset()).isEqualTo(8);
                 }
             }
         }
     }
 
     @Test
-    void everyTruncationBeforeThePaddingIsNoticed() throws Exception {
+    void detectsAnyTruncationBeforePadding() throws Exception {
         byte[] good = hex(NAMED);
         for (int length = 0; length < 66; length++) {
             ByteBuffer cut = ByteBuffer.wrap(good, 0, length);
             assertThatThrownBy(() -> NeedleRecord.parse(cut, RecordVersion.V3, 1, 0x26, FILE, 0))
-                    .isInstanceOf(DamagedRecordException.class);
+                    .isInstanceOf(CorruptRecordException.class);
         }
         assertThat(NeedleRecord.parse(ByteBuffer.wrap(good, 0, 66), RecordVersion.V3, 1, 0x26, FILE, 0).dataBytes())
                 .isEqualTo(11);

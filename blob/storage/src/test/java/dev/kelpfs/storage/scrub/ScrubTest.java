@@ -98,12 +98,12 @@ class ScrubTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSoundVolumeHasNoProblems(ScrubDepth depth) throws IOException {
+    void healthyVolumeHasNoProblems(ScrubDepth depth) throws IOException {
         assertThat(scrub(depth)).isEqualTo(new Scrubbed(8, 0, List.of(), List.of()));
     }
 
     @Test
-    void everyBitOfTheIndexIsCompared() throws IOException {
+    void detectsAnyBitFlipInIndex() throws IOException {
         for (long at = 0; at < disk.open(FILES.idx(), Open.READ).size(); at++) {
             for (int bit = 1; bit < 0x100; bit <<= 1) {
                 flip(FILES.idx(), at, bit);
@@ -117,7 +117,7 @@ class ScrubTest {
 
     /** Covers every record byte that is protected by a checksum or the index. */
     @Test
-    void everyProtectedBitOfTheDataIsRead() throws IOException {
+    void detectsCorruptionOfAnyProtectedDataByte() throws IOException {
         ByteBuffer idx = ByteBuffer.allocate(11 * IndexRow.BYTES);
         try (DiskFile open = disk.open(FILES.idx(), Open.READ)) {
             assertThat(open.read(idx, 0)).isEqualTo(10 * IndexRow.BYTES);
@@ -138,7 +138,7 @@ class ScrubTest {
 
     /** An old index row is missing. The other rows match, so without a scrub only a vacuum would detect it. */
     @Test
-    void aRecordThatNoRowLeadsToIsFound() throws IOException {
+    void detectsUnindexedRecord() throws IOException {
         volume.unmount(true);
         try (DiskFile idx = disk.open(FILES.idx(), Open.READ_WRITE)) {
             ByteBuffer rows = ByteBuffer.allocate((int) idx.size());
@@ -153,7 +153,7 @@ class ScrubTest {
     }
 
     @Test
-    void aProblemSaysWhetherTheFileIsLive() throws IOException {
+    void reportsWhetherCorruptFileIsLive() throws IOException {
         flip(FILES.dat(), 8 + 25, 1);
         flip(FILES.dat(), 8 + 48 + 25, 1);
         assertThat(scrub(ScrubDepth.RECORDS).details()).hasSize(2)
@@ -163,7 +163,7 @@ class ScrubTest {
 
     @ParameterizedTest
     @EnumSource
-    void filesOfAnotherLengthAreNoticed(ScrubDepth depth) throws IOException {
+    void detectsUnexpectedFileSizes(ScrubDepth depth) throws IOException {
         resize(FILES.idx(), 5);
         assertThat(scrub(depth).details()).singleElement().asString().contains("/data/7.idx has 165 bytes, expected 160");
         resize(FILES.idx(), -5);
@@ -180,7 +180,7 @@ class ScrubTest {
     }
 
     @Test
-    void overlappingRecordsAreFoundInTheIndexAlone() throws IOException {
+    void detectsOverlappingRecordsFromIndexAlone() throws IOException {
         flip(FILES.idx(), IndexRow.BYTES + 11, 0xf);
         assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("overlap"));
         flip(FILES.idx(), IndexRow.BYTES + 11, 0xf);
@@ -192,13 +192,13 @@ class ScrubTest {
 
     /** Modifies the volume in every possible way while the scrub is throttled. */
     @Test
-    void writesReadsAndAVacuumContinueDuringAScrub() throws IOException {
+    void allowsWritesReadsAndVacuumDuringScrub() throws IOException {
         AtomicLong nanos = new AtomicLong();
-        AtomicLong rests = new AtomicLong();
+        AtomicLong pauses = new AtomicLong();
         Vacuum vacuum = new Vacuum(() -> 0, _ -> {});
         Scrub slow = new Scrub(nanos::get, pause -> {
             nanos.addAndGet(pause);
-            long key = rests.incrementAndGet();
+            long key = pauses.incrementAndGet();
             try {
                 store(2, "content " + key);
                 volume.delete(new NeedleKey(6), Optional.empty(), Durability.PROCESS_DEATH);
@@ -213,13 +213,13 @@ class ScrubTest {
         });
         long bytes = volume.numbers().datBytes();
         assertThat(slow.run(volume, ScrubDepth.RECORDS, 100, () -> false)).isEqualTo(new Scrubbed(8, 0, List.of(), List.of()));
-        assertThat(rests.get()).isGreaterThan(3);
+        assertThat(pauses.get()).isGreaterThan(3);
         assertThat(nanos.get()).as("100 bytes per second").isGreaterThan((bytes - 50) * 10_000_000);
         assertThat(scrub(ScrubDepth.RECORDS).problems()).isZero();
     }
 
     @Test
-    void aScrubEndsWhenCancelledOrUnmounted() throws IOException {
+    void stopsWhenCancelledOrUnmounted() throws IOException {
         assertThat(SCRUB.run(volume, ScrubDepth.INDEX, 0, () -> true)).isInstanceOf(ScrubResult.Cancelled.class);
         AtomicLong nanos = new AtomicLong();
         Scrub slow = new Scrub(nanos::get, pause -> {

@@ -7,16 +7,16 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class KeyCollectionTest {
-    private static final int MOST = 1_000;
+    private static final int MAX_KEYS = 1_000;
 
-    private final KeyCollection keys = new KeyCollection(MOST);
+    private final KeyCollection keys = new KeyCollection(MAX_KEYS);
 
     @Test
-    void itHasEachKeyOnceInOrder() {
+    void returnsDistinctKeysInOrder() {
         SplittableRandom random = new SplittableRandom(5);
         TreeSet<Long> expected = new TreeSet<>();
-        for (int i = 0; i < 20 * MOST; i++) {
-            long key = random.nextInt(MOST) - MOST / 2;
+        for (int i = 0; i < 20 * MAX_KEYS; i++) {
+            long key = random.nextInt(MAX_KEYS) - MAX_KEYS / 2;
             keys.add(key);
             expected.add(key);
         }
@@ -25,17 +25,17 @@ class KeyCollectionTest {
 
     /** Regression: a vacuum that removed more than four million files succeeded but reported a failure. */
     @Test
-    void withTooManyItHasNone() {
-        for (int i = 0; i <= MOST; i++) keys.add(i);
+    void isEmptyAfterOverflow() {
+        for (int i = 0; i <= MAX_KEYS; i++) keys.add(i);
         assertThat(keys.sorted()).isEmpty();
-        for (int i = 0; i < 10 * MOST; i++) keys.add(i);
+        for (int i = 0; i < 10 * MAX_KEYS; i++) keys.add(i);
         assertThat(keys.sorted()).isEmpty();
     }
 
     @Test
-    void afterItGaveUpItHasNone() {
+    void isEmptyAfterGivingUp() {
         keys.add(1);
-        keys.giveUp();
+        keys.invalidate();
         keys.add(2);
         assertThat(keys.sorted()).isEmpty();
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class LiveRecordsTest {
     @Test
-    void liveRecordsAreThoseBeforeTheEnd() {
+    void sumsLiveRecordsBeforeEndOffset() {
         try (NeedleIndex index = new NeedleIndex(5)) {
             index.put(1, IndexEntry.of(8, 100));
             index.put(2, IndexEntry.of(160, 0));

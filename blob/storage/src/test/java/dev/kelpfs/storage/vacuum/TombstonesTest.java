@@ -1,12 +1,12 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.FILES;
-import static dev.kelpfs.storage.vacuum.VacuumBench.VACUUM;
-import static dev.kelpfs.storage.vacuum.VacuumBench.bytes;
-import static dev.kelpfs.storage.vacuum.VacuumBench.delete;
-import static dev.kelpfs.storage.vacuum.VacuumBench.put;
-import static dev.kelpfs.storage.vacuum.VacuumBench.vacuum;
-import static dev.kelpfs.storage.vacuum.VacuumBench.write;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.FILES;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.VACUUM;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.bytes;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.delete;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.put;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.vacuum;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.disk.Disk.Open;
@@ -26,7 +26,7 @@ class TombstonesTest {
     private final MemoryDisk disk;
 
     TombstonesTest() throws IOException {
-        disk = VacuumBench.disk();
+        disk = VacuumFixtures.disk();
     }
 
     private Optional<TreeSet<Long>> tombstones(Volume volume) throws IOException {
@@ -42,7 +42,7 @@ class TombstonesTest {
 
     @Test
     void deletionsOutliveSeveralVacuums() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         for (long key : new long[] {1, 2, 3, 4, -5}) put(volume, key, CONTENT);
         assertThat(tombstones(volume)).as("never vacuumed").hasValueSatisfying(keys -> assertThat(keys).isEmpty());
         delete(volume, 2);
@@ -56,11 +56,11 @@ class TombstonesTest {
     }
 
     @Test
-    void whatIsDeletedDuringAVacuumIsKeptToo() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void retainsDeletionsMadeDuringVacuum() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         put(volume, 1, CONTENT);
         put(volume, 2, CONTENT);
-        VACUUM.compact(volume, CompactOptions.DEFAULT, VacuumBench.NOBODY);
+        VACUUM.compact(volume, CompactOptions.DEFAULT, VacuumFixtures.NO_OBSERVER);
         put(volume, 3, CONTENT);
         delete(volume, 3);
         delete(volume, 2);
@@ -70,8 +70,8 @@ class TombstonesTest {
     }
 
     @Test
-    void afterTheVacuumOfAnotherProgramTheyAreUnknown() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void tombstonesAreUnknownAfterForeignVacuum() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         put(volume, 1, CONTENT);
         put(volume, 2, CONTENT);
         delete(volume, 1);
@@ -80,7 +80,7 @@ class TombstonesTest {
         byte[] dat = bytes(disk, FILES.dat());
         dat[5]++;
         write(disk, FILES.dat(), dat);
-        Volume opened = VacuumBench.open(disk);
+        Volume opened = VacuumFixtures.open(disk);
         assertThat(opened.numbers().revision()).isEqualTo(2);
         assertThat(tombstones(opened)).isEmpty();
         vacuum(opened);
@@ -89,8 +89,8 @@ class TombstonesTest {
     }
 
     @Test
-    void thoseOfOtherDataWithTheSameRevisionAreIgnored() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void ignoresTombstonesOfDifferentDataWithSameRevision() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         put(volume, 1, CONTENT);
         vacuum(volume);
         put(volume, 2, CONTENT);

@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.VACUUM;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.VACUUM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.disk.DiskFullException;
@@ -8,7 +8,7 @@ import dev.kelpfs.disk.faulty.DiskCall;
 import dev.kelpfs.disk.faulty.Fault;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.testkit.SeededRounds;
 import java.io.IOException;
 import java.util.Arrays;
@@ -28,11 +28,11 @@ class VacuumAgainstMapTest {
     private static final int KEYS = 12;
 
     @Test
-    void agreesWithAMap() {
+    void matchesMapModel() {
         AtomicLong vacuums = new AtomicLong();
         long done = SeededRounds.run("vacuum against a map", SEQUENCES, seed -> {
             Run run = new Run(seed.random());
-            run.go();
+            run.execute();
             vacuums.addAndGet(run.commits);
         });
         System.out.println(vacuums + " vacuums in " + done + " sequences");
@@ -49,8 +49,8 @@ class VacuumAgainstMapTest {
 
         Run(SplittableRandom random) throws IOException {
             this.random = random;
-            disk = new FaultyDisk(VacuumBench.disk(), this::fault);
-            volume = VacuumBench.create(disk);
+            disk = new FaultyDisk(VacuumFixtures.disk(), this::fault);
+            volume = VacuumFixtures.create(disk);
         }
 
         /** Injects faults only into the vacuum's files, and not while they are replacing the old ones. */
@@ -61,7 +61,7 @@ class VacuumAgainstMapTest {
             return new Fault.Fail(failure, random.nextInt((int) call.bytes() + 1));
         }
 
-        void go() throws IOException {
+        void execute() throws IOException {
             for (int step = random.nextInt(10, 60); step > 0; step--) {
                 switch (random.nextInt(12)) {
                     case 0 -> reopen();
@@ -73,8 +73,8 @@ class VacuumAgainstMapTest {
             reopen();
             verify();
             volume.unmount(true);
-            disk.delete(VacuumBench.FILES.idx());
-            volume = VacuumBench.open(disk);
+            disk.delete(VacuumFixtures.FILES.idx());
+            volume = VacuumFixtures.open(disk);
             assertThat(volume.readOnly().reasons()).isEmpty();
             verify();
         }
@@ -82,13 +82,13 @@ class VacuumAgainstMapTest {
         private void change() throws IOException {
             long key = random.nextInt(2) == 0 ? random.nextInt(1, KEYS) : -random.nextInt(1, KEYS);
             if (random.nextInt(3) == 0) {
-                VacuumBench.delete(volume, key);
+                VacuumFixtures.delete(volume, key);
                 model.remove(key);
                 return;
             }
             byte[] data = new byte[random.nextInt(5) == 0 ? 0 : random.nextInt(200)];
             random.nextBytes(data);
-            VacuumBench.put(volume, key, data);
+            VacuumFixtures.put(volume, key, data);
             model.put(key, data);
         }
 
@@ -124,10 +124,10 @@ class VacuumAgainstMapTest {
 
         private void reopen() throws IOException {
             if (random.nextInt(3) == 0) VACUUM.compact(volume, CompactOptions.DEFAULT, this);
-            VolumeNumbers before = volume.numbers();
+            VolumeStats before = volume.numbers();
             volume.unmount(random.nextBoolean());
-            volume = VacuumBench.open(disk);
-            VolumeNumbers after = volume.numbers();
+            volume = VacuumFixtures.open(disk);
+            VolumeStats after = volume.numbers();
             assertThat(after.files()).isEqualTo(before.files());
             assertThat(after.deletedBytes()).isEqualTo(before.deletedBytes());
             assertThat(after.revision()).isEqualTo(before.revision());
@@ -137,7 +137,7 @@ class VacuumAgainstMapTest {
         private void verify() throws IOException {
             for (long key = -KEYS; key <= KEYS; key++) {
                 byte[] expected = model.get(key);
-                Optional<byte[]> found = VacuumBench.get(volume, key);
+                Optional<byte[]> found = VacuumFixtures.get(volume, key);
                 assertThat(found.map(Arrays::toString)).as("key %d", key)
                         .isEqualTo(Optional.ofNullable(expected).map(Arrays::toString));
             }

@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.NOBODY;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.NO_OBSERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.Cookie;
@@ -49,37 +49,37 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class VacuumConcurrencyTest {
     private static final int VACUUMS = 100;
-    private static final int WRITES_EACH = 50;
+    private static final int WRITES_PER_VACUUM = 50;
     private static final int WRITERS = 3;
     private static final int READERS = 2;
-    private static final int KEYS_EACH = 40;
+    private static final int KEYS_PER_WRITER = 40;
 
     /** The acknowledged version of each key, negated once deleted. Modified only by the key's writer. */
-    private final AtomicLong[] acknowledged = new AtomicLong[WRITERS * KEYS_EACH];
-    private final AtomicLong[] begun = new AtomicLong[WRITERS * KEYS_EACH];
+    private final AtomicLong[] acknowledged = new AtomicLong[WRITERS * KEYS_PER_WRITER];
+    private final AtomicLong[] started = new AtomicLong[WRITERS * KEYS_PER_WRITER];
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final AtomicLong reads = new AtomicLong();
     private final AtomicLong writes = new AtomicLong();
 
     @Test
-    void aHundredVacuumsInMemory() throws Exception {
+    void hundredVacuumsInMemory() throws Exception {
         MemoryDisk disk = new MemoryDisk(InstantSource.system(), 2L << 30);
-        disk.createDirectories(VacuumBench.DATA);
-        run(disk, VacuumBench.DATA, VACUUMS, 600);
+        disk.createDirectories(VacuumFixtures.DATA);
+        run(disk, VacuumFixtures.DATA, VACUUMS, 600);
     }
 
     @Test
-    void vacuumsOnTheFilesOfThisMachine(TestDirectory directory) throws Exception {
+    void vacuumsOnRealDisk(TestDirectory directory) throws Exception {
         run(RealDisk.create(), directory.path(), 10, 20_000);
     }
 
-    private void run(Disk disk, Path directory, int vacuums, int mostBytes) throws Exception {
+    private void run(Disk disk, Path directory, int vacuums, int maxBytes) throws Exception {
         Seed seed = Seed.announced("vacuum beside writers");
         VolumeFiles files = new VolumeFiles(VolumeName.parse("7").orElseThrow(), directory, directory);
-        for (int i = 0; i < begun.length; i++) {
+        for (int i = 0; i < started.length; i++) {
             acknowledged[i] = new AtomicLong();
-            begun[i] = new AtomicLong();
+            started[i] = new AtomicLong();
         }
         try (ExecutorService diskThreads = Executors.newFixedThreadPool(2)) {
             VolumeContext context =
@@ -88,7 +88,7 @@ class VacuumConcurrencyTest {
             List<Thread> threads = new ArrayList<>();
             for (int w = 0; w < WRITERS; w++) {
                 int writer = w;
-                threads.add(Thread.ofPlatform().start(() -> guarded(() -> write(volume, seed, writer, mostBytes))));
+                threads.add(Thread.ofPlatform().start(() -> guarded(() -> write(volume, seed, writer, maxBytes))));
             }
             for (int r = 0; r < READERS; r++) {
                 SplittableRandom random = seed.derive(100 + r).random();
@@ -97,8 +97,8 @@ class VacuumConcurrencyTest {
             Vacuum vacuum = new Vacuum(Ticker.system(), Sleeper.sleeping());
             int committed = 0;
             while (committed < vacuums && failure.get() == null) {
-                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NOBODY)).isInstanceOf(CompactResult.Compacted.class);
-                awaitWrites(WRITES_EACH);
+                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+                awaitWrites(WRITES_PER_VACUUM);
                 if (vacuum.commit(volume) instanceof CommitResult.Committed) committed++;
             }
             stop.set(true);
@@ -136,19 +136,19 @@ class VacuumConcurrencyTest {
         }
     }
 
-    private void write(Volume volume, Seed seed, int writer, int mostBytes) throws IOException {
+    private void write(Volume volume, Seed seed, int writer, int maxBytes) throws IOException {
         SplittableRandom random = seed.derive(writer).random();
         while (!stop.get()) {
-            int slot = writer * KEYS_EACH + random.nextInt(KEYS_EACH);
+            int slot = writer * KEYS_PER_WRITER + random.nextInt(KEYS_PER_WRITER);
             long next = Math.abs(acknowledged[slot].get()) + 1;
-            begun[slot].set(next);
+            started[slot].set(next);
             Durability durability = random.nextInt(20) == 0 ? Durability.POWER_LOSS : Durability.PROCESS_DEATH;
             boolean inline = random.nextInt(3) == 0;
             if (random.nextInt(4) == 0) {
                 if (delete(volume, slot, inline, durability)) acknowledged[slot].set(-next);
                 continue;
             }
-            byte[] data = content(slot, next, random.nextInt(8, mostBytes));
+            byte[] data = content(slot, next, random.nextInt(8, maxBytes));
             NeedleDraft draft = NeedleDraft.of(key(slot), new Cookie(slot)).data(ByteBuffer.wrap(data)).build();
             AppendResult result = inline ? volume.tryAppend(draft) : volume.append(draft, durability);
             if (result instanceof AppendResult.Stored) acknowledged[slot].set(next);
@@ -167,22 +167,22 @@ class VacuumConcurrencyTest {
 
     private void read(Volume volume, SplittableRandom random) throws IOException {
         while (!stop.get()) {
-            check(volume, random.nextInt(begun.length));
+            check(volume, random.nextInt(started.length));
             reads.incrementAndGet();
         }
     }
 
     private void checkAll(Volume volume) throws IOException {
-        for (int slot = 0; slot < begun.length; slot++) check(volume, slot);
+        for (int slot = 0; slot < started.length; slot++) check(volume, slot);
     }
 
     /** Checks that the content is the version acknowledged before the lookup, or a later one. */
     private void check(Volume volume, int slot) throws IOException {
-        long least = acknowledged[slot].get();
+        long minVersion = acknowledged[slot].get();
         FindResult found = volume.find(key(slot));
         if (!(found instanceof FindResult.Hit hit)) {
             assertThat(found).isNotInstanceOf(FindResult.Unmounted.class);
-            assertThat(least <= 0 || begun[slot].get() > least).as("key %d is missing; it had version %d", slot, least).isTrue();
+            assertThat(minVersion <= 0 || started[slot].get() > minVersion).as("key %d is missing; it had version %d", slot, minVersion).isTrue();
             return;
         }
         try (hit) {
@@ -191,7 +191,7 @@ class VacuumConcurrencyTest {
             record.data().get(data);
             long version = ByteBuffer.wrap(data).getLong();
             assertThat(data).as("key %d", slot).isEqualTo(content(slot, version, data.length));
-            assertThat(version).as("key %d", slot).isBetween(Math.abs(least) + (least < 0 ? 1 : 0), begun[slot].get());
+            assertThat(version).as("key %d", slot).isBetween(Math.abs(minVersion) + (minVersion < 0 ? 1 : 0), started[slot].get());
         }
     }
 

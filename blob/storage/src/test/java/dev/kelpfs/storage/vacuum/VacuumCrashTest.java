@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.VACUUM;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.VACUUM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.NeedleKey;
@@ -39,9 +39,9 @@ import org.junit.jupiter.api.Test;
 class VacuumCrashTest {
     private static final int KEYS = 4;
     private static final int HISTORIES = 20;
-    private static final VolumeFiles BESIDE = VacuumBench.FILES;
-    private static final VolumeFiles APART =
-            new VolumeFiles(VacuumBench.FILES.name(), VacuumBench.DATA, VacuumBench.INDEX);
+    private static final VolumeFiles SAME_DIRECTORY = VacuumFixtures.FILES;
+    private static final VolumeFiles SEPARATE_INDEX =
+            new VolumeFiles(VacuumFixtures.FILES.name(), VacuumFixtures.DATA, VacuumFixtures.INDEX);
 
     /** The successive contents of one key; an empty value means that the key was absent. */
     private static final class KeyHistory {
@@ -63,11 +63,11 @@ class VacuumCrashTest {
         Run(long seed, VolumeFiles files, FaultPlan plan) throws IOException {
             random = new SplittableRandom(seed);
             for (long key = 1; key <= KEYS; key++) histories.put(key, new KeyHistory());
-            MemoryDisk memory = VacuumBench.disk();
-            VacuumBench.create(memory, files, Ttl.NONE, new VacuumBench.Clock()).unmount(true);
+            MemoryDisk memory = VacuumFixtures.disk();
+            VacuumFixtures.create(memory, files, Ttl.NONE, new VacuumFixtures.Clock()).unmount(true);
             disk = new FaultyDisk(memory, plan);
             try {
-                go(files);
+                execute(files);
             } catch (IOException | IllegalStateException failed) {
                 end = failed;
             }
@@ -78,8 +78,8 @@ class VacuumCrashTest {
             return this;
         }
 
-        private void go(VolumeFiles files) throws IOException {
-            volume = VacuumBench.open(disk, files);
+        private void execute(VolumeFiles files) throws IOException {
+            volume = VacuumFixtures.open(disk, files);
             for (int i = 0; i < 5; i++) change();
             for (int round = random.nextInt(1, 3); round > 0; round--) {
                 assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, this))
@@ -109,7 +109,7 @@ class VacuumCrashTest {
                 DeleteResult result = volume.delete(new NeedleKey(key), Optional.empty(), durability);
                 synced &= result instanceof DeleteResult.Deleted;
             } else {
-                AppendResult result = volume.append(VacuumBench.draft(key, data), durability);
+                AppendResult result = volume.append(VacuumFixtures.draft(key, data), durability);
                 assertThat(result).isInstanceOfAny(AppendResult.Stored.class, AppendResult.Unchanged.class);
             }
             history.acknowledged = history.versions.size() - 1;
@@ -130,11 +130,11 @@ class VacuumCrashTest {
         }
 
         void check(Disk left, VolumeFiles files, String description, boolean powerLoss) throws IOException {
-            Volume opened = VacuumBench.open(left, files);
+            Volume opened = VacuumFixtures.open(left, files);
             if (!powerLoss) assertThat(opened.readOnly().reasons()).as(description).isEmpty();
             check(opened, description, powerLoss);
-            List<String> names = new ArrayList<>(left.list(VacuumBench.DATA));
-            names.addAll(left.list(VacuumBench.INDEX));
+            List<String> names = new ArrayList<>(left.list(VacuumFixtures.DATA));
+            names.addAll(left.list(VacuumFixtures.INDEX));
             assertThat(names).as(description).noneMatch(name -> name.contains(".cp"));
             opened.unmount(true);
         }
@@ -142,14 +142,14 @@ class VacuumCrashTest {
         private void check(Volume opened, String description, boolean powerLoss) throws IOException {
             for (var each : histories.entrySet()) {
                 KeyHistory history = each.getValue();
-                int least = powerLoss ? history.durable : history.acknowledged;
-                List<Optional<byte[]>> allowed = history.versions.subList(least, history.versions.size());
+                int oldestAllowed = powerLoss ? history.durable : history.acknowledged;
+                List<Optional<byte[]>> allowed = history.versions.subList(oldestAllowed, history.versions.size());
                 Optional<byte[]> found;
                 try {
-                    found = VacuumBench.get(opened, each.getKey());
-                } catch (IOException damaged) {
+                    found = VacuumFixtures.get(opened, each.getKey());
+                } catch (IOException corrupt) {
                     // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
-                    assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), damaged).isTrue();
+                    assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), corrupt).isTrue();
                     continue;
                 }
                 assertThat(allowed).as("%s: key %d is %s", description, each.getKey(), found.map(Arrays::toString))
@@ -162,11 +162,11 @@ class VacuumCrashTest {
     private final AtomicLong states = new AtomicLong();
 
     private static VolumeFiles files(Seed seed) {
-        return seed.value() % 3 == 0 ? APART : BESIDE;
+        return seed.value() % 3 == 0 ? SEPARATE_INDEX : SAME_DIRECTORY;
     }
 
     @Test
-    void aProcessCrashAtEveryCall() {
+    void survivesProcessCrashAtEveryCall() {
         long done = SeededRounds.run("death of the process in a vacuum", HISTORIES, seed -> {
             VolumeFiles files = files(seed);
             int calls = new Run(seed.value(), files, FaultPlan.NONE).ended().disk.calls();
@@ -186,7 +186,7 @@ class VacuumCrashTest {
     }
 
     @Test
-    void aPowerLossAtEveryCall() {
+    void survivesPowerLossAtEveryCall() {
         long done = SeededRounds.run("power loss in a vacuum", HISTORIES, seed -> {
             VolumeFiles files = files(seed);
             int calls = new Run(seed.value(), files, FaultPlan.NONE).ended().disk.calls();
@@ -222,7 +222,7 @@ class VacuumCrashTest {
     }
 
     @Test
-    void anyFailedCallLeavesTheVolumeIntact() {
+    void anyFailedCallLeavesVolumeIntact() {
         SeededRounds.run("a failing call in a vacuum", HISTORIES, seed -> {
             int calls = new Run(seed.value(), files(seed), FaultPlan.NONE).ended().disk.calls();
             for (int at = 1; at <= calls; at++) fail(seed.value(), files(seed), at);

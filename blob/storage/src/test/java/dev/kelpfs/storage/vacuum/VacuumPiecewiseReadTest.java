@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.NOBODY;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.NO_OBSERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.Cookie;
@@ -51,25 +51,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class VacuumPiecewiseReadTest {
     private static final int KEYS = 12;
     private static final int READERS = 3;
-    private static final int CHANGES_BETWEEN = 3;
+    private static final int CHANGES_PER_VACUUM = 3;
     private static final int MIN_BYTES = 150_000;
     private static final int MAX_BYTES = 600_000;
-    private static final long LIMIT_NANOS = 60_000_000_000L;
+    private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final AtomicInteger acrossSwaps = new AtomicInteger();
-    private final AtomicInteger goneMeanwhile = new AtomicInteger();
+    private final AtomicInteger changedDuringRead = new AtomicInteger();
 
     @Test
     void inMemory() throws Exception {
         MemoryDisk disk = new MemoryDisk(InstantSource.system(), 1L << 30);
-        disk.createDirectories(VacuumBench.DATA);
-        run(disk, VacuumBench.DATA, 150);
+        disk.createDirectories(VacuumFixtures.DATA);
+        run(disk, VacuumFixtures.DATA, 150);
     }
 
     @Test
-    void onTheFilesOfThisMachine(TestDirectory directory) throws Exception {
+    void onRealDisk(TestDirectory directory) throws Exception {
         run(RealDisk.create(), directory.path(), 60);
     }
 
@@ -92,15 +92,15 @@ class VacuumPiecewiseReadTest {
             Vacuum vacuum = new Vacuum(Ticker.system(), Sleeper.sleeping());
             int vacuums = 0;
             while (acrossSwaps.get() < wanted && failure.get() == null) {
-                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NOBODY)).isInstanceOf(CompactResult.Compacted.class);
+                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
                 if (vacuum.commit(volume) instanceof CommitResult.Committed) vacuums++;
             }
             stop.set(true);
             for (Thread thread : threads) thread.join();
             if (failure.get() != null) throw new AssertionError("seed " + seed, failure.get());
-            System.out.println(acrossSwaps + " large files read across " + vacuums + " vacuums, " + goneMeanwhile
+            System.out.println(acrossSwaps + " large files read across " + vacuums + " vacuums, " + changedDuringRead
                     + " of them overwritten or deleted meanwhile");
-            assertThat(goneMeanwhile.get()).isPositive();
+            assertThat(changedDuringRead.get()).isPositive();
             assertThat(volume.readOnly().reasons()).isEmpty();
             for (int key = 1; key <= KEYS; key++) check(volume, key, 0, 0);
             volume.unmount(true);
@@ -126,7 +126,7 @@ class VacuumPiecewiseReadTest {
     /** Makes a few changes, then waits until the next vacuum is committed. */
     private void write(Volume volume, SplittableRandom random) throws IOException {
         int revision = volume.numbers().revision();
-        for (int i = 0; i < CHANGES_BETWEEN; i++) {
+        for (int i = 0; i < CHANGES_PER_VACUUM; i++) {
             int key = random.nextInt(1, KEYS + 1);
             if (random.nextInt(4) == 0) volume.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
             else store(volume, key, random);
@@ -168,7 +168,7 @@ class VacuumPiecewiseReadTest {
                 if (swaps == 0 || data.position() > piece) continue;
                 if (!awaitSwaps(volume, hit.needle().revision() + swaps)) return;
                 acrossSwaps.incrementAndGet();
-                if (!isStillThere(volume, key, metadata)) goneMeanwhile.incrementAndGet();
+                if (!isUnchanged(volume, key, metadata)) changedDuringRead.incrementAndGet();
             }
             long version = data.getLong(0);
             assertThat(data.array()).as("key %d", key).isEqualTo(content(key, version, data.capacity()));
@@ -176,7 +176,7 @@ class VacuumPiecewiseReadTest {
         }
     }
 
-    private static boolean isStillThere(Volume volume, int key, NeedleMetadata before) throws IOException {
+    private static boolean isUnchanged(Volume volume, int key, NeedleMetadata before) throws IOException {
         if (!(volume.find(new NeedleKey(key)) instanceof FindResult.Hit hit)) return false;
         try (hit) {
             return hit.needle().readMetadata().checksum() == before.checksum();
@@ -188,7 +188,7 @@ class VacuumPiecewiseReadTest {
         long start = System.nanoTime();
         while ((volume.numbers().revision() - revision & 0xffff) > 0x7fff) {
             if (stop.get()) return false;
-            if (System.nanoTime() - start > LIMIT_NANOS) throw new AssertionError("no vacuum was committed within a minute");
+            if (System.nanoTime() - start > TIMEOUT_NANOS) throw new AssertionError("no vacuum was committed within a minute");
             // Yield the CPU to the vacuum.
             LockSupport.parkNanos(100_000);
         }

@@ -1,14 +1,14 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.FILES;
-import static dev.kelpfs.storage.vacuum.VacuumBench.NOBODY;
-import static dev.kelpfs.storage.vacuum.VacuumBench.START_SECONDS;
-import static dev.kelpfs.storage.vacuum.VacuumBench.VACUUM;
-import static dev.kelpfs.storage.vacuum.VacuumBench.bytes;
-import static dev.kelpfs.storage.vacuum.VacuumBench.delete;
-import static dev.kelpfs.storage.vacuum.VacuumBench.get;
-import static dev.kelpfs.storage.vacuum.VacuumBench.put;
-import static dev.kelpfs.storage.vacuum.VacuumBench.vacuum;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.FILES;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.NO_OBSERVER;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.START_SECONDS;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.VACUUM;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.bytes;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.delete;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.get;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.put;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.vacuum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,18 +49,18 @@ class VacuumStatesTest {
     private final MemoryDisk disk;
 
     VacuumStatesTest() throws IOException {
-        disk = VacuumBench.disk();
+        disk = VacuumFixtures.disk();
     }
 
     private static Volume filled(Disk disk) throws IOException {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         for (int key = 1; key <= 10; key++) put(volume, key, ONE);
         for (int key = 1; key <= 5; key++) delete(volume, key);
         return volume;
     }
 
-    private static void assertAsBefore(Disk disk, Volume volume) throws IOException {
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
+    private static void assertUnchanged(Disk disk, Volume volume) throws IOException {
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
         assertThat(volume.numbers().revision()).isZero();
         for (int key = 6; key <= 10; key++) assertThat(get(volume, key)).hasValue(ONE);
         put(volume, 1, TWO);
@@ -71,45 +71,45 @@ class VacuumStatesTest {
     void commitNeedsCompactedFiles() throws Exception {
         Volume volume = filled(disk);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
-        VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
+        VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         disk.delete(FILES.compactedIdx());
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
-        assertAsBefore(disk, volume);
+        assertUnchanged(disk, volume);
         vacuum(volume);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
     }
 
     @Test
-    void cleanupRemovesWhatWasNotCommitted() throws Exception {
+    void cleanupRemovesUncommittedFiles() throws Exception {
         Volume volume = filled(disk);
         assertThat(VACUUM.cleanup(volume)).isEqualTo(new CleanupResult.Clean());
-        VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
+        VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         assertThat(disk.exists(FILES.compactedDat())).isTrue();
         assertThat(VACUUM.cleanup(volume)).isEqualTo(new CleanupResult.Clean());
-        assertAsBefore(disk, volume);
+        assertUnchanged(disk, volume);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
-        VacuumBench.write(disk, FILES.compactedDat(), ONE);
+        VacuumFixtures.write(disk, FILES.compactedDat(), ONE);
         assertThat(VACUUM.cleanup(volume)).isEqualTo(new CleanupResult.Clean());
         assertThat(disk.exists(FILES.compactedDat())).isFalse();
-        VacuumBench.write(disk, FILES.compactionCommit(), new byte[0]);
+        VacuumFixtures.write(disk, FILES.compactionCommit(), new byte[0]);
         assertThat(VACUUM.cleanup(volume)).isInstanceOf(CleanupResult.Committing.class);
     }
 
     /** Two masters, or a master and a server with a full disk, may vacuum a volume concurrently. */
     @Test
-    void cleanupDoesNotEndTheVacuumOfSomebodyElse() throws Exception {
+    void cleanupDoesNotAbortConcurrentVacuum() throws Exception {
         Volume volume = filled(disk);
         List<CleanupResult> cleanups = new ArrayList<>();
         CompactObserver observer = new CompactObserver() {
-            private boolean asked;
+            private boolean called;
 
             @Override
             public void processed(long sourceBytes) {}
 
             @Override
             public boolean isCancelled() {
-                if (!asked) {
-                    asked = true;
+                if (!called) {
+                    called = true;
                     cleanups.add(VACUUM.cleanup(volume));
                 }
                 return false;
@@ -121,26 +121,26 @@ class VacuumStatesTest {
     }
 
     @Test
-    void compactingAgainReplacesWhatWasNotCommitted() throws Exception {
+    void recompactionReplacesUncommittedFiles() throws Exception {
         Volume volume = filled(disk);
-        VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
+        VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         delete(volume, 6);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY))
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
                 .isInstanceOfSatisfying(CompactResult.Compacted.class, done -> assertThat(done.copied()).isEqualTo(4));
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
     }
 
     @Test
-    void theMarkerOfAnEarlierVacuumIsRemoved() throws Exception {
+    void removesStaleCommitMarker() throws Exception {
         Volume volume = filled(disk);
-        VacuumBench.write(disk, FILES.compactionCommit(), new byte[0]);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY)).isInstanceOf(CompactResult.Compacted.class);
+        VacuumFixtures.write(disk, FILES.compactionCommit(), new byte[0]);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
         assertThat(disk.exists(FILES.compactionCommit())).isFalse();
     }
 
     @Test
-    void theObserverSeesProgressAndMayCancel() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void observerSeesProgressAndCanCancel() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         byte[] data = new byte[300_000];
         for (int key = 1; key <= 20; key++) put(volume, key, data);
         List<Long> seen = new ArrayList<>();
@@ -162,45 +162,45 @@ class VacuumStatesTest {
             }
         };
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, cancelling)).isEqualTo(new CompactResult.Cancelled());
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
     }
 
     @Test
-    void readOnlyAndBrokenVolumesAreRefused() throws Exception {
+    void rejectsReadOnlyAndBrokenVolumes() throws Exception {
         Volume volume = filled(disk);
         volume.markReadOnly(false, false);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY)).isInstanceOf(CompactResult.Refused.class);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), NOBODY))
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Rejected.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), NO_OBSERVER))
                 .isInstanceOf(CompactResult.Compacted.class);
         assertThat(VACUUM.commit(volume))
                 .isInstanceOfSatisfying(CommitResult.Committed.class, done -> assertThat(done.wasReadOnly()).isTrue());
         assertThat(volume.readOnly().has(ReadOnlyCause.MARKED)).isTrue();
         volume.markWritable();
         volume.setDiskLow(true, "the disk is low");
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
         volume.unmount(true);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY)).isEqualTo(new CompactResult.Unmounted());
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.tombstones", "7.vif");
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isEqualTo(new CompactResult.Unmounted());
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.tombstones", "7.vif");
     }
 
     @Test
-    void aVolumeWhoseSyncFailedIsNotCommitted() throws Exception {
+    void doesNotCommitAfterFailedSync() throws Exception {
         AtomicReference<FaultPlan> plan = new AtomicReference<>(FaultPlan.NONE);
         FaultyDisk faulty = new FaultyDisk(disk, call -> plan.get().decide(call));
         Volume volume = filled(faulty);
-        VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
+        VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         plan.set(call -> call.kind() == DiskCall.Kind.SYNC ? new Fault.Fail(new IOException("planned"), 0) : Fault.NONE);
         assertThatThrownBy(volume::sync).isInstanceOf(IOException.class);
         plan.set(FaultPlan.NONE);
-        assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Refused.class);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), NOBODY))
-                .isInstanceOf(CompactResult.Refused.class);
+        assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Rejected.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), NO_OBSERVER))
+                .isInstanceOf(CompactResult.Rejected.class);
         assertThat(VACUUM.cleanup(volume)).isEqualTo(new CleanupResult.Clean());
         assertThat(get(volume, 7)).hasValue(ONE);
     }
 
     @Test
-    void anUnreadableLiveRecordStopsItAndIsDroppedOnlyOnDemand() throws Exception {
+    void unreadableLiveRecordAbortsUnlessDropRequested() throws Exception {
         Volume volume = filled(disk);
         byte[] dat = bytes(disk, FILES.dat());
         int record = 48; // Header, body of 4 + 3 + 1 + 5, tail of 12, padding.
@@ -209,14 +209,14 @@ class VacuumStatesTest {
         try (DiskFile file = disk.open(FILES.dat(), Open.READ_WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {'x'}), at);
         }
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY))
-                .isInstanceOfSatisfying(CompactResult.Unreadable.class, damage -> {
-                    assertThat(damage.keyBits()).isEqualTo(7);
-                    assertThat(damage.detail()).contains("7.dat").contains("at " + (8 + 6 * record)).contains("checksum");
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOfSatisfying(CompactResult.Unreadable.class, corruption -> {
+                    assertThat(corruption.keyBits()).isEqualTo(7);
+                    assertThat(corruption.detail()).contains("7.dat").contains("at " + (8 + 6 * record)).contains("checksum");
                 });
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.droppingUnreadable(), NOBODY))
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.droppingUnreadable(), NO_OBSERVER))
                 .isInstanceOfSatisfying(CompactResult.Compacted.class, done -> {
                     assertThat(done.dropped()).isEqualTo(1);
                     assertThat(done.copied()).isEqualTo(4);
@@ -227,7 +227,7 @@ class VacuumStatesTest {
     }
 
     @Test
-    void damagedDeadRecordsAreIgnored() throws Exception {
+    void ignoresCorruptDeadRecords() throws Exception {
         Volume volume = filled(disk);
         try (DiskFile file = disk.open(FILES.dat(), Open.READ_WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {'x'}), 8 + 20);
@@ -237,29 +237,29 @@ class VacuumStatesTest {
 
     @Test
     void freeSpaceIsCheckedFirst() throws Exception {
-        MemoryDisk small = VacuumBench.disk(60_000);
-        Volume volume = VacuumBench.create(small);
+        MemoryDisk small = VacuumFixtures.disk(60_000);
+        Volume volume = VacuumFixtures.create(small);
         byte[] data = new byte[1000];
         for (int key = 1; key <= 30; key++) put(volume, key, data);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY))
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
                 .isInstanceOfSatisfying(CompactResult.NoSpace.class, none -> assertThat(none.detail()).contains("free bytes"));
-        assertThat(small.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
-        assertThat(VACUUM.compact(filled(disk), CompactOptions.DEFAULT.preallocating(2L << 30), NOBODY))
+        assertThat(small.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
+        assertThat(VACUUM.compact(filled(disk), CompactOptions.DEFAULT.preallocating(2L << 30), NO_OBSERVER))
                 .isInstanceOf(CompactResult.NoSpace.class);
     }
 
     @Test
-    void aDiskThatFillsUpDuringTheCopyLeavesEverythingAsItWas() throws Exception {
+    void diskFullDuringCopyLeavesVolumeUnchanged() throws Exception {
         for (int write = 1; ; write++) {
             int failing = write;
             int[] writes = {0};
-            MemoryDisk memory = VacuumBench.disk();
+            MemoryDisk memory = VacuumFixtures.disk();
             FaultyDisk faulty = new FaultyDisk(memory, call -> {
                 boolean vacuumFile = call.kind() == DiskCall.Kind.WRITE && call.path().toString().contains(".cp");
                 return vacuumFile && ++writes[0] == failing ? new Fault.Fail(new DiskFullException(call.path()), 5) : Fault.NONE;
             });
             Volume volume = filled(faulty);
-            CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
+            CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
             if (compacted instanceof CompactResult.Compacted) {
                 put(volume, 11, TWO);
                 CommitResult committed = VACUUM.commit(volume);
@@ -271,14 +271,14 @@ class VacuumStatesTest {
             } else {
                 assertThat(compacted).isInstanceOf(CompactResult.NoSpace.class);
             }
-            assertAsBefore(faulty, volume);
+            assertUnchanged(faulty, volume);
         }
     }
 
     @Test
-    void timeToLive() throws Exception {
-        VacuumBench.Clock clock = new VacuumBench.Clock();
-        Volume volume = VacuumBench.create(disk, FILES, Ttl.parse("1h"), clock);
+    void dropsExpiredRecords() throws Exception {
+        VacuumFixtures.Clock clock = new VacuumFixtures.Clock();
+        Volume volume = VacuumFixtures.create(disk, FILES, Ttl.parse("1h"), clock);
         put(volume, 1, ONE); // Inherits the volume's TTL of one hour.
         volume.append(draft(2).ttl(Ttl.parse("3h")).lastModified(START_SECONDS).build(), Durability.PROCESS_DEATH);
         volume.append(draft(3).lastModified(START_SECONDS - 7200).build(), Durability.PROCESS_DEATH);
@@ -296,9 +296,9 @@ class VacuumStatesTest {
     }
 
     @Test
-    void aTimeToLiveInAVolumeWithoutOneIsHonoured() throws Exception {
-        VacuumBench.Clock clock = new VacuumBench.Clock();
-        Volume volume = VacuumBench.create(disk, FILES, Ttl.NONE, clock);
+    void honorsNeedleTtlInVolumeWithoutTtl() throws Exception {
+        VacuumFixtures.Clock clock = new VacuumFixtures.Clock();
+        Volume volume = VacuumFixtures.create(disk, FILES, Ttl.NONE, clock);
         volume.append(draft(1).ttl(Ttl.parse("5m")).lastModified(START_SECONDS).build(), Durability.PROCESS_DEATH);
         volume.append(draft(2).ttl(Ttl.parse("5m")).build(), Durability.PROCESS_DEATH); // Never expires for readers.
         put(volume, 3, ONE);
@@ -313,30 +313,30 @@ class VacuumStatesTest {
     }
 
     private static long copied(Volume volume) throws IOException {
-        CompactResult result = VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY);
+        CompactResult result = VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         VACUUM.cleanup(volume);
         return ((CompactResult.Compacted) result).copied();
     }
 
     @Test
-    void bytesPerSecondAreBounded() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void limitsThroughput() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         byte[] data = new byte[10_000];
         for (int key = 1; key <= 100; key++) put(volume, key, data);
         AtomicLong nanos = new AtomicLong();
         Vacuum slow = new Vacuum(nanos::get, nanos::addAndGet);
-        slow.compact(volume, CompactOptions.DEFAULT.atMost(100_000), NOBODY);
+        slow.compact(volume, CompactOptions.DEFAULT.withRateLimit(100_000), NO_OBSERVER);
         // Everything is read twice: once to copy it and once to verify the copy.
         double seconds = 2.0 * volume.numbers().datBytes() / 100_000;
         assertThat(nanos.get() / 1e9).isBetween(seconds - 0.5, seconds + 0.5);
         nanos.set(0);
-        slow.compact(volume, CompactOptions.DEFAULT, NOBODY);
+        slow.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         assertThat(nanos.get()).isZero();
     }
 
     @Test
     void writesAreBlockedOnlyForTheLastMebibyte() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         byte[] data = new byte[100_000];
         put(volume, 1, data);
         int[] pauses = {0};
@@ -353,7 +353,7 @@ class VacuumStatesTest {
             });
             assertThat(writer.join(Duration.ofSeconds(60))).isTrue();
         });
-        slow.compact(volume, CompactOptions.DEFAULT.atMost(2_000_000), NOBODY);
+        slow.compact(volume, CompactOptions.DEFAULT.withRateLimit(2_000_000), NO_OBSERVER);
         for (int key = 2; key <= 30; key++) put(volume, key, data);
         pauses[0] = 0;
         assertThat(slow.commit(volume)).isInstanceOf(CommitResult.Committed.class);
@@ -363,10 +363,10 @@ class VacuumStatesTest {
     }
 
     @Test
-    void onlyOneVacuumRunsAndUnmountingEndsIt() throws Exception {
+    void runsOneVacuumAtATimeAndCancelsOnUnmount() throws Exception {
         Volume volume = filled(disk);
         CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
+        CountDownLatch resume = new CountDownLatch(1);
         AtomicReference<Object> result = new AtomicReference<>();
         CompactObserver waiting = new CompactObserver() {
             @Override
@@ -376,7 +376,7 @@ class VacuumStatesTest {
             public boolean isCancelled() {
                 inside.countDown();
                 try {
-                    if (!goOn.await(60, TimeUnit.SECONDS)) throw new IllegalStateException("timed out waiting to resume the vacuum");
+                    if (!resume.await(60, TimeUnit.SECONDS)) throw new IllegalStateException("timed out waiting to resume the vacuum");
                 } catch (InterruptedException stop) {
                     throw new IllegalStateException(stop);
                 }
@@ -391,7 +391,7 @@ class VacuumStatesTest {
             }
         });
         assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY)).isEqualTo(new CompactResult.AlreadyRunning());
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isEqualTo(new CompactResult.AlreadyRunning());
         assertThat(VACUUM.commit(volume)).isEqualTo(new CommitResult.StillRunning());
         put(volume, 50, TWO);
         Thread unmounting = Thread.ofPlatform().start(() -> {
@@ -401,16 +401,16 @@ class VacuumStatesTest {
                 result.set(failed);
             }
         });
-        goOn.countDown();
+        resume.countDown();
         assertThat(first.join(Duration.ofSeconds(60))).isTrue();
         assertThat(unmounting.join(Duration.ofSeconds(60))).isTrue();
         // The compaction had not started copying when key 50 was stored, so it copies six needles unless the unmount
         // wins the race.
         assertThat(result.get()).isIn(new CompactResult.Cancelled(), new CompactResult.Compacted(6, 0, 0, 8 + 6 * 48));
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
-        Volume opened = VacuumBench.open(disk);
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
+        Volume opened = VacuumFixtures.open(disk);
         assertThat(get(opened, 50)).hasValue(TWO);
-        assertThat(opened.append(VacuumBench.draft(51, ONE), Durability.PROCESS_DEATH))
+        assertThat(opened.append(VacuumFixtures.draft(51, ONE), Durability.PROCESS_DEATH))
                 .isInstanceOf(AppendResult.Stored.class);
     }
 }

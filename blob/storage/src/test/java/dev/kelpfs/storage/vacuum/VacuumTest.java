@@ -1,13 +1,13 @@
 package dev.kelpfs.storage.vacuum;
 
-import static dev.kelpfs.storage.vacuum.VacuumBench.FILES;
-import static dev.kelpfs.storage.vacuum.VacuumBench.NOBODY;
-import static dev.kelpfs.storage.vacuum.VacuumBench.VACUUM;
-import static dev.kelpfs.storage.vacuum.VacuumBench.bytes;
-import static dev.kelpfs.storage.vacuum.VacuumBench.delete;
-import static dev.kelpfs.storage.vacuum.VacuumBench.get;
-import static dev.kelpfs.storage.vacuum.VacuumBench.put;
-import static dev.kelpfs.storage.vacuum.VacuumBench.vacuum;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.FILES;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.NO_OBSERVER;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.VACUUM;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.bytes;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.delete;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.get;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.put;
+import static dev.kelpfs.storage.vacuum.VacuumFixtures.vacuum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.NeedleKey;
@@ -24,7 +24,7 @@ import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.repair.IndexFix;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,12 +50,12 @@ class VacuumTest {
     private final MemoryDisk disk;
 
     VacuumTest() throws IOException {
-        disk = VacuumBench.disk();
+        disk = VacuumFixtures.disk();
     }
 
     @Test
-    void liveRecordsStayByteForByteInTheOrderInWhichTheyCame() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void preservesLiveRecordsVerbatimInAppendOrder() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         put(volume, 0x30, ONE);
         put(volume, 0x10, ONE);
         put(volume, 0x20, TWO);
@@ -79,7 +79,7 @@ class VacuumTest {
                         + "00 00 00 00 00 00 00 10 00 00 00 07 00 00 00 1e "
                         + "00 00 00 00 00 00 00 40 00 00 00 0f 00 00 00 00 "
                         + "ff ff ff ff ff ff ff ff 00 00 00 13 00 00 00 0d");
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.idx", "7.tombstones", "7.vif");
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.tombstones", "7.vif");
         assertThat(VACUUM.garbageRatio(volume)).isZero();
     }
 
@@ -98,16 +98,16 @@ class VacuumTest {
     }
 
     @Test
-    void theCountersAreThoseOfAReopenedVolume() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void countersMatchReopenedVolume() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         for (int key = 1; key <= 50; key++) put(volume, key, new byte[key]);
         for (int key = 1; key <= 50; key += 2) delete(volume, key);
         vacuum(volume);
         put(volume, 2, ONE);
         delete(volume, 4);
-        VolumeNumbers numbers = volume.numbers();
+        VolumeStats numbers = volume.numbers();
         volume.unmount(true);
-        VolumeNumbers opened = VacuumBench.open(disk).numbers();
+        VolumeStats opened = VacuumFixtures.open(disk).numbers();
         assertThat(numbers.revision()).isEqualTo(1);
         assertThat(opened.files()).isEqualTo(numbers.files()).isEqualTo(26);
         assertThat(opened.fileBytes()).isEqualTo(numbers.fileBytes());
@@ -119,47 +119,47 @@ class VacuumTest {
     }
 
     @Test
-    void anEmptyVolumeAndOneWithoutAnythingLive() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void vacuumsEmptyAndFullyDeletedVolumes() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         assertThat(vacuum(volume)).isEqualTo(new CommitResult.Committed(false, 8, 1));
         put(volume, 1, ONE);
         delete(volume, 1);
         assertThat(vacuum(volume)).isEqualTo(new CommitResult.Committed(false, 8, 2));
         put(volume, 1, TWO);
         volume.unmount(true);
-        assertThat(get(VacuumBench.open(disk), 1)).hasValue(TWO);
+        assertThat(get(VacuumFixtures.open(disk), 1)).hasValue(TWO);
     }
 
     @ParameterizedTest
     @CsvSource({"plain,plain_12", "legacy,legacy_12", "ttl,ttl_18", "vacuumed,vacuumed_23"})
-    void volumesOfTheReferenceKeepTheirContents(String set, String base) throws Exception {
-        MemoryDisk referenceDisk = VacuumBench.fixture(set, base);
-        VolumeFiles files = VacuumBench.files(base);
-        Volume volume = VacuumBench.open(referenceDisk, files);
-        Map<Long, String> before = contents(volume, referenceDisk, files);
+    void preservesContentsOfSeaweedVolumes(String set, String base) throws Exception {
+        MemoryDisk seaweedDisk = VacuumFixtures.fixture(set, base);
+        VolumeFiles files = VacuumFixtures.files(base);
+        Volume volume = VacuumFixtures.open(seaweedDisk, files);
+        Map<Long, String> before = contents(volume, seaweedDisk, files);
         assertThat(before).isNotEmpty();
         int revision = volume.numbers().revision();
         vacuum(volume);
-        assertThat(contents(volume, referenceDisk, files)).isEqualTo(before);
+        assertThat(contents(volume, seaweedDisk, files)).isEqualTo(before);
         volume.unmount(true);
-        Volume opened = VacuumBench.open(referenceDisk, files);
+        Volume opened = VacuumFixtures.open(seaweedDisk, files);
         assertThat(opened.readOnly().reasons()).isEmpty();
         assertThat(opened.numbers().revision()).isEqualTo(revision + 1);
-        assertThat(contents(opened, referenceDisk, files)).isEqualTo(before);
+        assertThat(contents(opened, seaweedDisk, files)).isEqualTo(before);
     }
 
     @ParameterizedTest
     @CsvSource({"plain,plain_12", "legacy,legacy_12", "ttl,ttl_18", "vacuumed,vacuumed_23"})
-    void volumesOfTheReferenceNeedNoRowsOfWhatIsDead(String set, String base) throws Exception {
-        MemoryDisk referenceDisk = VacuumBench.fixture(set, base);
-        VolumeFiles files = VacuumBench.files(base);
-        Volume volume = VacuumBench.open(referenceDisk, files);
-        Map<Long, String> before = contents(volume, referenceDisk, files);
+    void vacuumsSeaweedVolumesWithoutRowsForDeadRecords(String set, String base) throws Exception {
+        MemoryDisk seaweedDisk = VacuumFixtures.fixture(set, base);
+        VolumeFiles files = VacuumFixtures.files(base);
+        Volume volume = VacuumFixtures.open(seaweedDisk, files);
+        Map<Long, String> before = contents(volume, seaweedDisk, files);
         volume.unmount(true);
-        IndexFix.run(referenceDisk, new SplittableRandom(1), files, new IndexFix.Options(false, false), _ -> {});
-        volume = VacuumBench.open(referenceDisk, files);
+        IndexFix.run(seaweedDisk, new SplittableRandom(1), files, new IndexFix.Options(false, false), _ -> {});
+        volume = VacuumFixtures.open(seaweedDisk, files);
         vacuum(volume);
-        assertThat(contents(volume, referenceDisk, files)).isEqualTo(before);
+        assertThat(contents(volume, seaweedDisk, files)).isEqualTo(before);
     }
 
     /** Returns the live records by key, without checksum, timestamp and padding. */
@@ -182,26 +182,26 @@ class VacuumTest {
     }
 
     @Test
-    void aVolumeThatTheReferenceHasVacuumedIsTheSameButForTheRevision() throws Exception {
-        MemoryDisk referenceDisk = VacuumBench.fixture("vacuumed", "vacuumed_23");
-        VolumeFiles files = VacuumBench.files("vacuumed_23");
-        byte[] dat = bytes(referenceDisk, files.dat());
-        byte[] idx = bytes(referenceDisk, files.idx());
-        vacuum(VacuumBench.open(referenceDisk, files));
+    void matchesSeaweedVacuumExceptForRevision() throws Exception {
+        MemoryDisk seaweedDisk = VacuumFixtures.fixture("vacuumed", "vacuumed_23");
+        VolumeFiles files = VacuumFixtures.files("vacuumed_23");
+        byte[] dat = bytes(seaweedDisk, files.dat());
+        byte[] idx = bytes(seaweedDisk, files.idx());
+        vacuum(VacuumFixtures.open(seaweedDisk, files));
         assertThat(dat[5]).isEqualTo((byte) 1);
         dat[5] = 2;
-        assertThat(bytes(referenceDisk, files.dat())).isEqualTo(dat);
-        assertThat(bytes(referenceDisk, files.idx())).isEqualTo(idx);
+        assertThat(bytes(seaweedDisk, files.dat())).isEqualTo(dat);
+        assertThat(bytes(seaweedDisk, files.idx())).isEqualTo(idx);
     }
 
     @Test
     void legacyChecksumsBecomePlain() throws Exception {
-        MemoryDisk plain = VacuumBench.fixture("plain", "plain_12");
-        MemoryDisk legacy = VacuumBench.fixture("legacy", "legacy_12");
-        vacuum(VacuumBench.open(plain, VacuumBench.files("plain_12")));
-        vacuum(VacuumBench.open(legacy, VacuumBench.files("legacy_12")));
-        assertThat(bytes(legacy, VacuumBench.files("legacy_12").dat()))
-                .isEqualTo(bytes(plain, VacuumBench.files("plain_12").dat()));
+        MemoryDisk plain = VacuumFixtures.fixture("plain", "plain_12");
+        MemoryDisk legacy = VacuumFixtures.fixture("legacy", "legacy_12");
+        vacuum(VacuumFixtures.open(plain, VacuumFixtures.files("plain_12")));
+        vacuum(VacuumFixtures.open(legacy, VacuumFixtures.files("legacy_12")));
+        assertThat(bytes(legacy, VacuumFixtures.files("legacy_12").dat()))
+                .isEqualTo(bytes(plain, VacuumFixtures.files("plain_12").dat()));
     }
 
     @ParameterizedTest
@@ -209,15 +209,15 @@ class VacuumTest {
         "01,0a0b0c0d000000000000000500000003616263364b3fb700,3",
         "02,0a0b0c0d00000000000000050000000800000003616263 00364b3fb700000000,8"
     })
-    void olderVersionsStayWhatTheyAre(String version, String hex, int bodyBytes) throws Exception {
+    void preservesOlderRecordVersions(String version, String hex, int bodyBytes) throws Exception {
         HexFormat format = HexFormat.of();
         String record = hex.replace(" ", "");
         String superblock = version + "00000000070000";
-        VacuumBench.write(disk, FILES.dat(), format.parseHex(superblock + record + record));
+        VacuumFixtures.write(disk, FILES.dat(), format.parseHex(superblock + record + record));
         int second = (8 + record.length() / 2) / 8;
-        VacuumBench.write(disk, FILES.idx(), format.parseHex(("0000000000000005" + "00000001" + "%08x"
+        VacuumFixtures.write(disk, FILES.idx(), format.parseHex(("0000000000000005" + "00000001" + "%08x"
                 + "0000000000000005" + "%08x" + "%08x").formatted(bodyBytes, second, bodyBytes)));
-        Volume volume = VacuumBench.open(disk);
+        Volume volume = VacuumFixtures.open(disk);
         vacuum(volume);
         assertThat(format.formatHex(bytes(disk, FILES.dat()))).isEqualTo(version + "00000000080000" + record);
         assertThat(get(volume, 5)).hasValue("abc".getBytes(StandardCharsets.UTF_8));
@@ -225,7 +225,7 @@ class VacuumTest {
 
     @Test
     void recordsLargerThanAnyBufferAreCopiedInPieces() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         byte[] large = new byte[5_000_003];
         new SplittableRandom(4).nextBytes(large);
         byte[] edge = Arrays.copyOf(large, (1 << 20) - 60);
@@ -235,7 +235,7 @@ class VacuumTest {
         put(volume, 3, TWO);
         vacuum(volume);
         volume.unmount(true);
-        Volume opened = VacuumBench.open(disk);
+        Volume opened = VacuumFixtures.open(disk);
         assertThat(get(opened, 1)).hasValue(edge);
         assertThat(get(opened, 2)).hasValue(large);
         assertThat(get(opened, 3)).hasValue(TWO);
@@ -244,7 +244,7 @@ class VacuumTest {
     /** The old file is read once, sequentially; for dead records, little more than the header is read. */
     @Test
     void onlyLiveRecordsAreRead() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         SplittableRandom random = new SplittableRandom(5);
         long[] keys = random.longs(60).toArray();
         for (long key : keys) put(volume, key, new byte[150_000]);
@@ -259,32 +259,32 @@ class VacuumTest {
             }
             return Fault.NONE;
         });
-        volume = VacuumBench.open(counting);
+        volume = VacuumFixtures.open(counting);
         bytes.set(0);
         calls.set(0);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NOBODY)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
         assertThat(bytes.get()).isBetween(30 * 150_000L, 30 * 150_000L + 500_000);
         assertThat(calls.get()).isLessThan(4 * 60);
     }
 
     @Test
-    void theIndexMayLieElsewhere() throws Exception {
-        VolumeFiles files = new VolumeFiles(FILES.name(), VacuumBench.DATA, VacuumBench.INDEX);
-        Volume volume = VacuumBench.create(disk, files, Ttl.NONE, new VacuumBench.Clock());
+    void supportsSeparateIndexDirectory() throws Exception {
+        VolumeFiles files = new VolumeFiles(FILES.name(), VacuumFixtures.DATA, VacuumFixtures.INDEX);
+        Volume volume = VacuumFixtures.create(disk, files, Ttl.NONE, new VacuumFixtures.Clock());
         put(volume, 1, ONE);
         put(volume, 1, TWO);
         vacuum(volume);
-        assertThat(disk.list(VacuumBench.DATA)).containsExactly("7.dat", "7.tombstones", "7.vif");
-        assertThat(disk.list(VacuumBench.INDEX)).containsExactly("7.idx");
+        assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.tombstones", "7.vif");
+        assertThat(disk.list(VacuumFixtures.INDEX)).containsExactly("7.idx");
         volume.unmount(true);
-        assertThat(get(VacuumBench.open(disk, files), 1)).hasValue(TWO);
+        assertThat(get(VacuumFixtures.open(disk, files), 1)).hasValue(TWO);
     }
 
     @Test
     void changesDuringTheCopyAreApplied() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         for (int key = 1; key <= 9; key++) put(volume, key, ONE);
-        int[] asked = {0};
+        int[] polls = {0};
         CompactObserver concurrentChanges = new CompactObserver() {
             @Override
             public void processed(long sourceBytes) {}
@@ -292,7 +292,7 @@ class VacuumTest {
             @Override
             public boolean isCancelled() {
                 try {
-                    if (++asked[0] == 5) {
+                    if (++polls[0] == 5) {
                         delete(volume, 1); // Already copied.
                         delete(volume, 9); // Not copied yet.
                         put(volume, 2, TWO);
@@ -318,11 +318,11 @@ class VacuumTest {
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
         check(volume);
         volume.unmount(true);
-        Volume opened = VacuumBench.open(disk);
+        Volume opened = VacuumFixtures.open(disk);
         check(opened);
         opened.unmount(true);
         disk.delete(FILES.idx());
-        Volume rebuilt = VacuumBench.open(disk);
+        Volume rebuilt = VacuumFixtures.open(disk);
         assertThat(rebuilt.readOnly().reasons()).isEmpty();
         check(rebuilt);
     }
@@ -335,14 +335,14 @@ class VacuumTest {
     }
 
     @Test
-    void emptyUploadsSurviveTheLossOfTheIndexAfterAVacuum() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+    void emptyUploadsSurviveIndexLossAfterVacuum() throws Exception {
+        Volume volume = VacuumFixtures.create(disk);
         // Store in descending key order.
         for (int key = 9; key >= 1; key--) put(volume, key, key % 2 == 0 ? ONE : new byte[0]);
         vacuum(volume);
         volume.unmount(true);
         disk.delete(FILES.idx());
-        Volume rebuilt = VacuumBench.open(disk);
+        Volume rebuilt = VacuumFixtures.open(disk);
         assertThat(rebuilt.readOnly().reasons()).isEmpty();
         for (int key = 9; key >= 1; key--) {
             assertThat(get(rebuilt, key)).as("key %d", key).hasValue(key % 2 == 0 ? ONE : new byte[0]);
@@ -351,7 +351,7 @@ class VacuumTest {
 
     @Test
     void readersFinishOnTheOldFiles() throws Exception {
-        Volume volume = VacuumBench.create(disk);
+        Volume volume = VacuumFixtures.create(disk);
         put(volume, 1, ONE);
         put(volume, 2, TWO);
         delete(volume, 1);

@@ -68,7 +68,7 @@ class AppendTimesTest {
     }
 
     @Test
-    void recordsAndDeletionsAreFoundByTheTimeOfTheirAppend() throws Exception {
+    void findsRecordsAndDeletionsByAppendTime() throws Exception {
         Volume volume = create();
         assertThat(after(volume, -1)).isEmpty();
         put(volume, 1, 10);
@@ -89,7 +89,7 @@ class AppendTimesTest {
     }
 
     @Test
-    void theBytesEqualTheFile() throws Exception {
+    void returnedBytesMatchDataFile() throws Exception {
         Volume volume = create();
         put(volume, 1, 10);
         put(volume, 2, 20);
@@ -109,7 +109,7 @@ class AppendTimesTest {
     }
 
     @Test
-    void afterAVacuumNoLaterRecordIsMissed() {
+    void missesNoLaterRecordAfterVacuum() {
         SeededRounds.run("append times", 2_000, seed -> {
             AppendTimesTest fresh = new AppendTimesTest();
             SplittableRandom random = seed.random();
@@ -130,11 +130,11 @@ class AppendTimesTest {
                     default -> fresh.put(volume, random.nextInt(1, 8), at);
                 }
             }
-            for (long since = -1; since <= at + 1; since++) fresh.isComplete(volume, since);
+            for (long since = -1; since <= at + 1; since++) fresh.assertComplete(volume, since);
         });
     }
 
-    private void isComplete(Volume volume, long since) throws IOException {
+    private void assertComplete(Volume volume, long since) throws IOException {
         List<Appended> found = after(volume, since);
         List<Appended> all = after(volume, Long.MIN_VALUE - START);
         byte[] dat = Volumes.bytes(disk, FILES.dat());
@@ -148,7 +148,7 @@ class AppendTimesTest {
     }
 
     @Test
-    void rowsWithoutARecordAreSteppedOver() throws Exception {
+    void skipsRowsWithoutRecord() throws Exception {
         Volume volume = create();
         for (int i = 1; i <= 8; i++) put(volume, i, 10 * i);
         volume.unmount(true);
@@ -165,7 +165,7 @@ class AppendTimesTest {
     }
 
     @Test
-    void olderVersionsHaveNoTimesAndGiveEverything() throws Exception {
+    void returnsAllRecordsForVersionsWithoutTimestamps() throws Exception {
         Volumes.createFiles(disk, RecordVersion.V2);
         Volume volume = VolumeOpener.open(context(), FILES).orElseThrow();
         put(volume, 1, 10);
@@ -186,7 +186,7 @@ class AppendTimesTest {
     }
 
     @Test
-    void aLargeVolumeIsSearchedWithFewReads() throws Exception {
+    void searchesLargeVolumeWithFewReads() throws Exception {
         Volume volume = create();
         for (int i = 1; i <= 4_000; i++) put(volume, i, 10L * i);
         volume.unmount(true);

@@ -54,8 +54,8 @@ class ConcurrencyTest {
     private static final class CountingFile extends ForwardingFile {
         private final AtomicInteger closed;
 
-        CountingFile(DiskFile below, AtomicInteger closed) {
-            super(below);
+        CountingFile(DiskFile delegate, AtomicInteger closed) {
+            super(delegate);
             this.closed = closed;
         }
 
@@ -68,7 +68,7 @@ class ConcurrencyTest {
 
     /** The kernel frees a large file's space on the last close, which can stall an event loop for a second. */
     @Test
-    void aReaderNeverWaitsForTheFilesToClose() throws Exception {
+    void readerNeverBlocksOnFileClose() throws Exception {
         Queue<Runnable> queued = new ArrayDeque<>();
         AtomicInteger closed = new AtomicInteger();
         Disk disk = new ForwardingDisk(Volumes.disk(), file -> new CountingFile(file, closed));
@@ -88,7 +88,7 @@ class ConcurrencyTest {
      * reusing the same file descriptors. A reader must get either the correct bytes or an "unmounted" error.
      */
     @Test
-    void readersFinishAfterAnUnmount() throws Exception {
+    void readersFinishAfterUnmount() throws Exception {
         Disk disk = RealDisk.create();
         List<VolumeFiles> names = List.of(files("1"), files("2"));
         List<AtomicReference<Volume>> volumes = new ArrayList<>();
@@ -133,7 +133,7 @@ class ConcurrencyTest {
     }
 
     @Test
-    void manyWritersInlineAndQueuedLoseNothing() throws Exception {
+    void concurrentInlineAndQueuedWritersLoseNothing() throws Exception {
         Volume volume = VolumeOpener.create(
                 context(RealDisk.create(), diskThreads), files("3"), ReplicaPlacement.SINGLE, Ttl.NONE, 0);
         AtomicInteger inline = new AtomicInteger();

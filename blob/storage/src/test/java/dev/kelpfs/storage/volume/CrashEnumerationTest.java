@@ -11,10 +11,10 @@ import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossChoices;
 import dev.kelpfs.disk.faulty.PowerLossEnumerator;
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeRemoval;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.volume.CrashScript.Step;
 import dev.kelpfs.testkit.SeededRounds;
@@ -45,9 +45,9 @@ class CrashEnumerationTest {
     private final AtomicLong states = new AtomicLong();
 
     @Test
-    void aProcessCrashAtEveryCallAndByte() {
+    void survivesProcessCrashAtEveryCallAndByte() {
         long done = SeededRounds.run("death of the process", 300, seed -> {
-            CrashScript script = CrashScript.draw(seed.random(), 4, false);
+            CrashScript script = CrashScript.generate(seed.random(), 4, false);
             for (DiskCall call : CrashRun.of(script, FaultPlan.NONE).calls) {
                 CrashRun run = CrashRun.of(script, FaultPlan.crashAt(call.number(), 0));
                 boolean write = call.kind() == DiskCall.Kind.WRITE;
@@ -58,7 +58,7 @@ class CrashEnumerationTest {
                 }
             }
         });
-        counted("after a process crash", done, 300, 60_000);
+        assertStateCount("after a process crash", done, 300, 60_000);
     }
 
     // Try every byte count if the record is small, as nearly all are here.
@@ -69,27 +69,27 @@ class CrashEnumerationTest {
     }
 
     @Test
-    void everyPossiblePowerLossOfASingleChange() {
+    void survivesAnyPowerLossInSingleChange() {
         long done = SeededRounds.run("power loss in one change", 60, seed -> {
-            CrashScript script = CrashScript.draw(seed.random(), 1, true);
+            CrashScript script = CrashScript.generate(seed.random(), 1, true);
             everyLoss(script, true, Integer.MAX_VALUE);
         });
-        counted("after a power loss in one change", done, 60, 40_000);
+        assertStateCount("after a power loss in one change", done, 60, 40_000);
     }
 
     @Test
-    void everyPossiblePowerLossOfShortHistories() {
+    void survivesAnyPowerLossInShortHistories() {
         long done = SeededRounds.run("power loss, enumerated", 120, seed -> {
             SplittableRandom random = seed.random();
-            CrashScript script = CrashScript.draw(random, 3, random.nextBoolean());
+            CrashScript script = CrashScript.generate(random, 3, random.nextBoolean());
             everyLoss(script, false, MAX_LOSSES);
         });
-        counted("after a power loss, enumerated", done, 120, 100_000);
+        assertStateCount("after a power loss, enumerated", done, 120, 100_000);
     }
 
     /** Runs the steps that copy and rename files one at a time, so that every possible loss can be tried. */
     @Test
-    void everyPossiblePowerLossOfAVacuumOrIndexRebuild() throws IOException {
+    void survivesAnyPowerLossInVacuumOrIndexRebuild() throws IOException {
         List<Step> changes = List.of(new Step.Store(1, new byte[] {1, 2, 3, 4}, false, Durability.PROCESS_DEATH),
                 new Step.Store(3, new byte[] {1, 2, 3, 4}, false, Durability.PROCESS_DEATH),
                 new Step.Delete(2, Durability.PROCESS_DEATH));
@@ -98,11 +98,11 @@ class CrashEnumerationTest {
         for (RecordVersion version : RecordVersion.values()) {
             for (Step step : steps) everyLoss(new CrashScript(version, Volumes.FILES, List.of(step)), false, Integer.MAX_VALUE);
         }
-        VolumeFiles apart = new VolumeFiles(Volumes.FILES.name(), Volumes.DATA, Path.of("/index"));
+        VolumeFiles separateIndex = new VolumeFiles(Volumes.FILES.name(), Volumes.DATA, Path.of("/index"));
         for (Step step : steps.subList(0, 3)) {
-            everyLoss(new CrashScript(RecordVersion.V3, apart, List.of(step)), false, Integer.MAX_VALUE);
+            everyLoss(new CrashScript(RecordVersion.V3, separateIndex, List.of(step)), false, Integer.MAX_VALUE);
         }
-        counted("after a power loss in one vacuum or rebuild", 1, 1, 30_000);
+        assertStateCount("after a power loss in one vacuum or rebuild", 1, 1, 30_000);
     }
 
     private void everyLoss(CrashScript script, boolean atEveryByte, int maxLosses) throws IOException {
@@ -118,10 +118,10 @@ class CrashEnumerationTest {
     }
 
     @Test
-    void crashesDuringTheRepairOfACrash() {
+    void survivesCrashDuringRecovery() {
         long done = SeededRounds.run("crash in the repair", 1_500, seed -> {
             SplittableRandom random = seed.random();
-            CrashScript script = CrashScript.draw(random, random.nextInt(1, 12), false);
+            CrashScript script = CrashScript.generate(random, random.nextInt(1, 12), false);
             int calls = CrashRun.of(script, FaultPlan.NONE).calls.size();
             CrashRun run = CrashRun.of(script, FaultPlan.crashAt(random.nextInt(1, calls + 2), random.nextInt(60)));
             boolean powerLoss = random.nextInt(3) > 0;
@@ -148,7 +148,7 @@ class CrashEnumerationTest {
             }
             assertThat(Arrays.copyOf(dat, 8)).isEqualTo(Arrays.copyOf(Volumes.bytes(left, script.files().dat()), 8));
         });
-        counted("after a crash during recovery", done, 1_500, 20_000);
+        assertStateCount("after a crash during recovery", done, 1_500, 20_000);
     }
 
     private static MemoryDisk copy(MemoryDisk disk) throws IOException {
@@ -156,23 +156,23 @@ class CrashEnumerationTest {
     }
 
     @Test
-    void randomPowerLossesOfLongerHistories() {
+    void survivesRandomPowerLossInLongHistories() {
         long done = SeededRounds.run("power loss, drawn", 1_000, seed -> {
             SplittableRandom random = seed.random();
-            CrashScript script = CrashScript.draw(random, 12, random.nextInt(3) == 0);
+            CrashScript script = CrashScript.generate(random, 12, random.nextInt(3) == 0);
             int calls = CrashRun.of(script, FaultPlan.NONE).calls.size();
             CrashRun run = CrashRun.of(script, FaultPlan.crashAt(random.nextInt(1, calls + 2), random.nextInt(40)));
             for (int i = 0; i < 40; i++) powerLoss(run, PowerLossChoices.random(random), "loss " + i);
         });
-        counted("after a power loss, sampled", done, 1_000, 40_000);
+        assertStateCount("after a power loss, sampled", done, 1_000, 40_000);
     }
 
     /** Such a disk leaves only two guarantees: no wrong bytes are returned, and the volume opens. */
     @Test
-    void aDiskThatIgnoresSyncsLosesDataButReturnsNoneThatIsWrong() {
+    void neverReturnsWrongDataWhenDiskIgnoresSyncs() {
         long done = SeededRounds.run("syncs that lie", 500, seed -> {
             SplittableRandom random = seed.random();
-            CrashScript script = CrashScript.draw(random, 8, false);
+            CrashScript script = CrashScript.generate(random, 8, false);
             int calls = CrashRun.of(script, FaultPlan.NONE).calls.size();
             int crash = random.nextInt(1, calls + 2);
             int done1 = random.nextInt(40);
@@ -185,18 +185,18 @@ class CrashEnumerationTest {
                 MemoryDisk left = run.disk.afterPowerLoss(PowerLossChoices.random(random));
                 try {
                     run.checkPowerLoss(left, "loss " + i);
-                } catch (RefusedVolumeException refused) {
+                } catch (VolumeRejectedException rejected) {
                     // The superblock of a vacuumed volume never reached the disk.
-                    assertThat(refused).hasMessageContaining(".dat");
+                    assertThat(rejected).hasMessageContaining(".dat");
                 }
                 states.incrementAndGet();
             }
         });
-        counted("after ignored syncs", done, 500, 10_000);
+        assertStateCount("after ignored syncs", done, 500, 10_000);
     }
 
     @Test
-    void interruptedCreationsAndDeletionsAreCompletedOrUndone() {
+    void completesOrRollsBackInterruptedCreateAndDelete() {
         long done = SeededRounds.run("creation and removal", 20, seed -> {
             for (int crash = 1; ; crash++) {
                 FaultyDisk disk = new FaultyDisk(Volumes.disk(), FaultPlan.crashAt(crash, seed.random().nextInt(12)));
@@ -229,20 +229,20 @@ class CrashEnumerationTest {
                 if (!disk.hasCrashed()) return;
             }
         });
-        counted("after a crash during creation or removal", done, 20, 3_000);
+        assertStateCount("after a crash during creation or removal", done, 20, 3_000);
     }
 
     private static Optional<byte[]> content(MemoryDisk disk) throws IOException {
         Optional<Volume> opened;
         try {
             opened = VolumeOpener.open(Volumes.context(disk), Volumes.FILES);
-        } catch (RefusedVolumeException unfinished) {
+        } catch (VolumeRejectedException unfinished) {
             return Optional.empty();
         }
         if (opened.isEmpty()) return Optional.empty();
         try {
             return Volumes.get(opened.get(), 1);
-        } catch (DamagedRecordException unsynced) {
+        } catch (CorruptRecordException unsynced) {
             return Optional.empty();
         } finally {
             opened.get().unmount(false);
@@ -263,8 +263,8 @@ class CrashEnumerationTest {
         states.incrementAndGet();
     }
 
-    private void counted(String description, long rounds, long wanted, long least) {
+    private void assertStateCount(String description, long rounds, long defaultRounds, long minStates) {
         System.out.println(states + " states " + description + ", all valid");
-        if (rounds >= wanted / 10) assertThat(states.get()).isGreaterThanOrEqualTo(least * rounds / wanted / 2);
+        if (rounds >= defaultRounds / 10) assertThat(states.get()).isGreaterThanOrEqualTo(minStates * rounds / defaultRounds / 2);
     }
 }

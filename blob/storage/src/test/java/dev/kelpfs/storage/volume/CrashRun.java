@@ -39,7 +39,7 @@ final class CrashRun {
         int durable;
 
         KeyHistory(long key) {
-            versions.add(key > CrashScript.KEYS_BEFORE ? Optional.empty() : Optional.of(CrashScript.before(key)));
+            versions.add(key > CrashScript.INITIAL_KEYS ? Optional.empty() : Optional.of(CrashScript.initialContent(key)));
         }
     }
 
@@ -48,7 +48,7 @@ final class CrashRun {
     /** The disk calls, in order. */
     final List<DiskCall> calls = new ArrayList<>();
     private final Map<Long, KeyHistory> histories = new TreeMap<>();
-    private boolean syncsLie;
+    private boolean syncsIgnored;
     private Volume volume;
 
     private CrashRun(CrashScript script, FaultPlan plan) throws IOException {
@@ -57,12 +57,12 @@ final class CrashRun {
         disk = new FaultyDisk(script.disk(), call -> {
             if (call.number() > 0) calls.add(call);
             Fault fault = plan.decide(call);
-            syncsLie |= fault instanceof Fault.Lie;
+            syncsIgnored |= fault instanceof Fault.Lie;
             return fault;
         });
         try {
             volume = Volumes.open(disk, script.files());
-            for (Step step : script.steps()) go(step);
+            for (Step step : script.steps()) execute(step);
         } catch (IOException failed) {
             if (!disk.hasCrashed()) throw failed;
         }
@@ -72,13 +72,13 @@ final class CrashRun {
         return new CrashRun(script, plan);
     }
 
-    private void go(Step step) throws IOException {
+    private void execute(Step step) throws IOException {
         switch (step) {
             case Step.Store(long key, byte[] data, boolean raw, Durability durability) -> store(key, data, raw, durability);
             case Step.Delete(long key, Durability durability) -> delete(key, durability);
             case Step.Vacuum(List<Step> changes) -> {
                 assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
-                for (Step change : changes) go(change);
+                for (Step change : changes) execute(change);
                 assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
                 synced();
             }
@@ -162,23 +162,23 @@ final class CrashRun {
     private void check(Volume opened, String description, boolean powerLoss) throws IOException {
         for (var each : histories.entrySet()) {
             KeyHistory history = each.getValue();
-            int least = syncsLie ? 0 : powerLoss ? history.durable : history.acknowledged;
-            List<Optional<byte[]>> allowed = new ArrayList<>(history.versions.subList(least, history.versions.size()));
+            int oldestAllowed = syncsIgnored ? 0 : powerLoss ? history.durable : history.acknowledged;
+            List<Optional<byte[]>> allowed = new ArrayList<>(history.versions.subList(oldestAllowed, history.versions.size()));
             // In that case older content can be lost too: a vacuum may have replaced it with files that never reached
             // the device.
-            if (syncsLie) allowed.add(Optional.empty());
+            if (syncsIgnored) allowed.add(Optional.empty());
             Optional<byte[]> found;
             try {
                 found = Volumes.get(opened, each.getKey());
-            } catch (IOException damaged) {
+            } catch (IOException corrupt) {
                 // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
-                assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), damaged).isTrue();
+                assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), corrupt).isTrue();
                 continue;
             }
-            boolean right = allowed.stream().anyMatch(version -> version.isPresent() == found.isPresent()
+            boolean valid = allowed.stream().anyMatch(version -> version.isPresent() == found.isPresent()
                     && (version.isEmpty() || Arrays.equals(version.get(), found.get())));
             // Check first, because building the message dominates the run time.
-            if (!right) throw new AssertionError(description + ": key " + each.getKey() + " is " + found.map(Arrays::toString));
+            if (!valid) throw new AssertionError(description + ": key " + each.getKey() + " is " + found.map(Arrays::toString));
         }
     }
 }

@@ -24,11 +24,11 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
     static final int KEYS = 3;
 
     /** Number of keys that have content before the script starts. */
-    static final int KEYS_BEFORE = 2;
+    static final int INITIAL_KEYS = 2;
 
-    private static final Map<Place, Map<Path, byte[]>> BEFORE = new ConcurrentHashMap<>();
+    private static final Map<Layout, Map<Path, byte[]>> INITIAL_FILES = new ConcurrentHashMap<>();
 
-    private record Place(RecordVersion version, VolumeFiles files) {}
+    private record Layout(RecordVersion version, VolumeFiles files) {}
 
     /** One step of a script. */
     sealed interface Step {
@@ -62,7 +62,7 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
      *
      * @param changesOnly whether to generate only writes and deletes
      */
-    static CrashScript draw(SplittableRandom random, int count, boolean changesOnly) {
+    static CrashScript generate(SplittableRandom random, int count, boolean changesOnly) {
         RecordVersion version = RecordVersion.of(Math.min(3, random.nextInt(1, 6))).orElseThrow();
         Path index = random.nextInt(4) == 0 ? Path.of("/index") : Volumes.DATA;
         List<Step> steps = new ArrayList<>();
@@ -89,7 +89,7 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
         if (random.nextInt(3) == 0) return new Step.Delete(key, durability);
         boolean raw = random.nextInt(4) == 0;
         // Identical content is not rewritten, but must still be made durable on request.
-        if (random.nextInt(6) == 0) return new Step.Store(key, before(key), raw, durability);
+        if (random.nextInt(6) == 0) return new Step.Store(key, initialContent(key), raw, durability);
         // In version 1, the torn header of a record with 1 to 3 bytes looks like that of an empty SeaweedFS file.
         byte[] data = new byte[random.nextInt(4) == 0 ? 0 : random.nextInt(4, 60)];
         random.nextBytes(data);
@@ -97,22 +97,22 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
     }
 
     /** Returns the content of a key before the script starts. */
-    static byte[] before(long key) {
+    static byte[] initialContent(long key) {
         return ("content of " + key + " before").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns a disk with the initial volume, which is identical for all scripts with the same version and paths. */
     MemoryDisk disk() throws IOException {
-        Place place = new Place(version, files);
-        Map<Path, byte[]> known = BEFORE.get(place);
+        Layout layout = new Layout(version, files);
+        Map<Path, byte[]> known = INITIAL_FILES.get(layout);
         if (known == null) {
-            known = made().snapshot();
-            BEFORE.put(place, known);
+            known = createInitialDisk().snapshot();
+            INITIAL_FILES.put(layout, known);
         }
         return Volumes.disk(Set.copyOf(List.of(Volumes.DATA, files.indexDirectory())), known);
     }
 
-    private MemoryDisk made() throws IOException {
+    private MemoryDisk createInitialDisk() throws IOException {
         MemoryDisk disk = Volumes.disk();
         disk.createDirectories(files.indexDirectory());
         Volumes.createFiles(disk, version);
@@ -121,7 +121,7 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
             Volumes.write(disk, files.idx(), new byte[0]);
         }
         Volume volume = Volumes.open(disk, files);
-        for (long key = 1; key <= KEYS_BEFORE; key++) Volumes.put(volume, key, 1, before(key));
+        for (long key = 1; key <= INITIAL_KEYS; key++) Volumes.put(volume, key, 1, initialContent(key));
         volume.unmount(true);
         return disk;
     }

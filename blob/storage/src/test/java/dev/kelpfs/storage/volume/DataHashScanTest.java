@@ -18,7 +18,7 @@ class DataHashScanTest {
 
     /** A slow background scan and a concurrent on-demand scan must not count files twice. */
     @Test
-    void twoScansAtOnceFindTheHashOfOne() throws IOException {
+    void concurrentScansYieldSameHashAsSingleScan() throws IOException {
         MemoryDisk disk = Volumes.disk();
         Volume written = Volumes.create(disk);
         for (int key = 1; key <= FILES; key++) Volumes.put(written, key, 7, new byte[] {(byte) key, (byte) (key >> 8)});

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.Superblock;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.vacuum.CommitResult;
 import dev.kelpfs.storage.vacuum.CompactOptions;
@@ -34,11 +34,11 @@ class DataTruncationTest {
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
     /** The location of a record according to its key's last row. */
-    private record Place(long offset, long end, boolean live) {}
+    private record Extent(long offset, long end, boolean live) {}
 
     private final Map<Long, Optional<byte[]>> newest = new TreeMap<>();
-    private final Map<Long, Place> places = new TreeMap<>();
-    private final List<String> names = new ArrayList<>();
+    private final Map<Long, Extent> extents = new TreeMap<>();
+    private final List<String> expectedReasons = new ArrayList<>();
     private byte[] dat;
     private byte[] idx;
     private byte[] vif;
@@ -65,8 +65,8 @@ class DataTruncationTest {
             int bodyBytes = row.getInt();
             // The content of the padding does not matter.
             long end = offset + version.recordBytes(bodyBytes) - version.paddingBytes(Math.max(0, bodyBytes));
-            places.put(key, new Place(offset, end, bodyBytes != IndexEntry.DELETED_BODY_BYTES));
-            names.add("at " + offset + ": the record for key " + Long.toHexString(key) + " extends past the end of the file");
+            extents.put(key, new Extent(offset, end, bodyBytes != IndexEntry.DELETED_BODY_BYTES));
+            expectedReasons.add("at " + offset + ": the record for key " + Long.toHexString(key) + " extends past the end of the file");
         }
     }
 
@@ -93,24 +93,24 @@ class DataTruncationTest {
     @EnumSource
     void remainingRecordsAreServedAndLostOnesReported(RecordVersion version) throws IOException {
         writeVolume(version);
-        int last = (int) places.get(5L).end();
+        int last = (int) extents.get(5L).end();
         for (int length = Superblock.BYTES; length < last; length++) {
             String description = ".dat truncated to " + length;
             MemoryDisk disk = truncateTo(length);
             Volume volume = Volumes.open(disk);
-            assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.DAMAGED);
-            String reason = volume.readOnly().writeRefusal().orElseThrow();
+            assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.CORRUPT);
+            String reason = volume.readOnly().writeRejection().orElseThrow();
             assertThat(reason).as(description).startsWith("/data/7.dat at ");
-            assertThat(names).as(description).anyMatch(reason::endsWith);
-            contents(volume, description, length);
+            assertThat(expectedReasons).as(description).anyMatch(reason::endsWith);
+            assertContents(volume, description, length);
             assertThat(Volumes.put(volume, 99, 1, bytes("new"))).as(description).isInstanceOf(AppendResult.ReadOnly.class);
             assertThat(volume.delete(Volumes.key(1), Optional.empty(), Durability.PROCESS_DEATH)).as(description)
                     .isInstanceOf(DeleteResult.ReadOnly.class);
             assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).as(description)
-                    .isInstanceOf(CompactResult.Refused.class);
+                    .isInstanceOf(CompactResult.Rejected.class);
             assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), _ -> {})).as(description)
                     .isNotInstanceOf(CompactResult.Compacted.class);
-            contents(volume, description + ", not vacuumed", length);
+            assertContents(volume, description + ", not vacuumed", length);
             volume.unmount(true);
             assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).as(description).isEqualTo(Arrays.copyOf(dat, length));
             assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).as(description).isEqualTo(idx);
@@ -120,16 +120,16 @@ class DataTruncationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aVacuumDropsLostRecordsOnlyOnRequest(RecordVersion version) throws IOException {
+    void vacuumDropsLostRecordsOnlyOnRequest(RecordVersion version) throws IOException {
         writeVolume(version);
-        int last = (int) places.get(5L).end();
+        int last = (int) extents.get(5L).end();
         for (int length = Superblock.BYTES; length < last; length++) {
             String description = ".dat truncated to " + length;
             MemoryDisk disk = truncateTo(length);
             Volume volume = Volumes.open(disk);
             CompactOptions dropping = CompactOptions.DEFAULT.droppingUnreadable();
             int cut = length;
-            long lostFiles = places.values().stream().filter(place -> place.live() && place.end() > cut).count();
+            long lostFiles = extents.values().stream().filter(extent -> extent.live() && extent.end() > cut).count();
             assertThat(VACUUM.compact(volume, dropping, _ -> {})).as(description).isInstanceOfSatisfying(
                     CompactResult.Compacted.class, done -> assertThat(done.dropped()).isEqualTo(lostFiles));
             assertThat(VACUUM.commit(volume)).as(description).isInstanceOf(CommitResult.Committed.class);
@@ -137,7 +137,7 @@ class DataTruncationTest {
             volume = Volumes.open(disk);
             assertThat(volume.readOnly().reasons()).as(description).isEmpty();
             for (long key : newest.keySet()) {
-                Optional<byte[]> expected = places.get(key).end() > length ? Optional.empty() : newest.get(key);
+                Optional<byte[]> expected = extents.get(key).end() > length ? Optional.empty() : newest.get(key);
                 assertSame(Volumes.get(volume, key), expected, description + ", vacuumed, key " + key);
             }
             writeAndReopen(disk, volume, description);
@@ -146,29 +146,29 @@ class DataTruncationTest {
 
     @ParameterizedTest
     @EnumSource
-    void missingPaddingIsPutBack(RecordVersion version) throws IOException {
+    void restoresMissingPadding(RecordVersion version) throws IOException {
         writeVolume(version);
-        for (int length = (int) places.get(5L).end(); length < dat.length; length++) {
+        for (int length = (int) extents.get(5L).end(); length < dat.length; length++) {
             String description = ".dat truncated to " + length;
             MemoryDisk disk = truncateTo(length);
             Volume volume = Volumes.open(disk);
             assertThat(volume.readOnly().reasons()).as(description).isEmpty();
-            contents(volume, description, length);
+            assertContents(volume, description, length);
             assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).as(description)
                     .isInstanceOf(CompactResult.Compacted.class);
             assertThat(VACUUM.commit(volume)).as(description).isInstanceOf(CommitResult.Committed.class);
-            contents(volume, description + ", vacuumed", length);
+            assertContents(volume, description + ", vacuumed", length);
             writeAndReopen(disk, volume, description);
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void aFileWithoutACompleteSuperblockIsNotAVolume(RecordVersion version) throws IOException {
+    void rejectsFileWithIncompleteSuperblock(RecordVersion version) throws IOException {
         writeVolume(version);
         for (int length = 0; length < Superblock.BYTES; length++) {
             MemoryDisk disk = truncateTo(length);
-            assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(RefusedVolumeException.class)
+            assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class)
                     .hasMessageContaining("/data/7.dat").hasMessageContaining("too short for a superblock");
             assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).hasSize(length);
             assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEqualTo(idx);
@@ -185,13 +185,13 @@ class DataTruncationTest {
     }
 
     /** Checks that each key either has its latest content or fails with an incomplete record. */
-    private void contents(Volume volume, String description, int length) throws IOException {
+    private void assertContents(Volume volume, String description, int length) throws IOException {
         for (long key : newest.keySet()) {
-            Place place = places.get(key);
+            Extent extent = extents.get(key);
             String message = description + ", key " + key;
-            if (place.live() && place.end() > length) {
-                assertThatThrownBy(() -> Volumes.get(volume, key)).as(message).isInstanceOf(DamagedRecordException.class)
-                        .hasMessageContaining("/data/7.dat at " + place.offset()).hasMessageContaining("unexpected end of file");
+            if (extent.live() && extent.end() > length) {
+                assertThatThrownBy(() -> Volumes.get(volume, key)).as(message).isInstanceOf(CorruptRecordException.class)
+                        .hasMessageContaining("/data/7.dat at " + extent.offset()).hasMessageContaining("unexpected end of file");
             } else {
                 assertSame(Volumes.get(volume, key), newest.get(key), message);
             }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests changes acknowledged as durable against power loss, on a disk that then loses everything unsynced. */
 class DurabilityTest {
     private static final byte[] HELLO = "hello world".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private FaultyDisk disk;
     private Volume volume;
@@ -59,21 +59,21 @@ class DurabilityTest {
     void durableChangesIncludeEarlierOnes(RecordVersion version) throws Exception {
         create(version);
         put(1, HELLO, Durability.PROCESS_DEATH);
-        put(2, NOTHING, Durability.PROCESS_DEATH);
+        put(2, EMPTY, Durability.PROCESS_DEATH);
         put(3, HELLO, Durability.PROCESS_DEATH);
         assertThat(Volumes.get(afterPowerLoss(), 1)).isEmpty();
         delete(3, Durability.POWER_LOSS);
         put(4, HELLO, Durability.PROCESS_DEATH);
         Volume opened = afterPowerLoss();
         assertThat(Volumes.get(opened, 1)).hasValue(HELLO);
-        assertThat(Volumes.get(opened, 2)).hasValue(NOTHING);
+        assertThat(Volumes.get(opened, 2)).hasValue(EMPTY);
         assertThat(Volumes.get(opened, 3)).isEmpty();
         assertThat(Volumes.get(opened, 4)).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource
-    void anUnchangedWriteIsSyncedToo(RecordVersion version) throws Exception {
+    void syncsUnchangedWrite(RecordVersion version) throws Exception {
         create(version);
         put(1, HELLO, Durability.PROCESS_DEATH);
         assertThat(put(1, HELLO, Durability.POWER_LOSS)).isInstanceOf(AppendResult.Unchanged.class);
@@ -82,7 +82,7 @@ class DurabilityTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRepeatedDeletionIsSyncedToo(RecordVersion version) throws Exception {
+    void syncsRepeatedDelete(RecordVersion version) throws Exception {
         create(version);
         put(1, HELLO, Durability.POWER_LOSS);
         delete(1, Durability.PROCESS_DEATH);

@@ -58,8 +58,8 @@ class EngineAgainstMapTest {
     private final AtomicLong fullDisks = new AtomicLong();
 
     @Test
-    void agreesWithAMap() {
-        long done = SeededRounds.run("engine against a map", SEQUENCES, seed -> new Run(seed.random()).go());
+    void matchesMapModel() {
+        long done = SeededRounds.run("engine against a map", SEQUENCES, seed -> new Run(seed.random()).execute());
         System.out.println(faults + " failed calls, " + fullDisks + " disk-full errors, " + permanentFailures + " volumes turned read-only, " + vacuums + " vacuums");
         if (done < SEQUENCES / 10) return;
         assertThat(faults.get()).isGreaterThan(done);
@@ -109,7 +109,7 @@ class EngineAgainstMapTest {
             return new Fault.Fail(failure, random.nextInt((int) call.bytes() + 1));
         }
 
-        void go() throws IOException {
+        void execute() throws IOException {
             int steps = random.nextInt(1, 40);
             for (int i = 0; i < steps; i++) {
                 faultOccurred = false;
@@ -124,7 +124,7 @@ class EngineAgainstMapTest {
                 faulty = false;
                 checkOne(random.nextLong(1, KEYS + 1));
                 checkDataHash();
-                if (!volume.readOnly().isWritable()) readOnly();
+                if (!volume.readOnly().isWritable()) checkReadOnlyAndRestart();
             }
             checkAll();
             reopen();
@@ -140,7 +140,7 @@ class EngineAgainstMapTest {
         /**
          * After a permanent failure, everything stays readable, writes are rejected, and a restart repairs the volume.
          */
-        private void readOnly() throws IOException {
+        private void checkReadOnlyAndRestart() throws IOException {
             permanentFailures.incrementAndGet();
             checkAll();
             assertThat(Volumes.put(volume, 1, 0, new byte[] {1})).isInstanceOf(AppendResult.ReadOnly.class);
@@ -186,7 +186,7 @@ class EngineAgainstMapTest {
                     assertThat(before.cookie()).isEqualTo(cookie);
                 }
                 case AppendResult.WrongCookie _ -> assertThat(wrongCookie || maybeForgotten).isTrue();
-                case AppendResult.DiskFull _ -> full();
+                case AppendResult.DiskFull _ -> recordDiskFull();
                 case AppendResult.ReadOnly _ -> assertThat(small).isTrue();
                 case AppendResult.VolumeFull _, AppendResult.Busy _, AppendResult.Unmounted _ ->
                         throw new AssertionError("unexpected " + result);
@@ -216,7 +216,7 @@ class EngineAgainstMapTest {
                     forgotten.remove(key);
                 }
                 case AppendResult.Unchanged _ -> assertThat(model.get(key)).usingRecursiveComparison().isEqualTo(after);
-                case AppendResult.DiskFull _ -> full();
+                case AppendResult.DiskFull _ -> recordDiskFull();
                 case AppendResult.ReadOnly _ -> assertThat(small).isTrue();
                 case AppendResult other -> throw new AssertionError("unexpected " + other);
             }
@@ -226,7 +226,7 @@ class EngineAgainstMapTest {
             return random.nextInt(4) == 0 ? Durability.POWER_LOSS : Durability.PROCESS_DEATH;
         }
 
-        private void full() {
+        private void recordDiskFull() {
             assertThat(faultOccurred || small).isTrue();
             fullDisks.incrementAndGet();
         }
@@ -250,7 +250,7 @@ class EngineAgainstMapTest {
                 }
                 case DeleteResult.NotFound _ -> assertThat(before).isNull();
                 case DeleteResult.WrongCookie _ -> assertThat(cookie).isPresent().isNotEqualTo(Optional.of(before.cookie()));
-                case DeleteResult.DiskFull _ -> full();
+                case DeleteResult.DiskFull _ -> recordDiskFull();
                 case DeleteResult.ReadOnly _ -> assertThat(small).isTrue();
                 case DeleteResult.Busy _, DeleteResult.Unmounted _ -> throw new AssertionError("unexpected " + result);
             }
@@ -260,8 +260,8 @@ class EngineAgainstMapTest {
             try {
                 switch (VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})) {
                     case CompactResult.Compacted _ -> { }
-                    case CompactResult.NoSpace _ -> full();
-                    case CompactResult.Refused _ -> assertThat(small).isTrue();
+                    case CompactResult.NoSpace _ -> recordDiskFull();
+                    case CompactResult.Rejected _ -> assertThat(small).isTrue();
                     case CompactResult other -> throw new AssertionError("unexpected " + other);
                 }
                 for (int changes = random.nextInt(4); changes > 0; changes--) {
@@ -271,7 +271,7 @@ class EngineAgainstMapTest {
                 }
                 boolean committed = switch (VACUUM.commit(volume)) {
                     case CommitResult.Committed _ -> true;
-                    case CommitResult.NothingCompacted _, CommitResult.NoSpace _, CommitResult.Refused _ -> false;
+                    case CommitResult.NothingCompacted _, CommitResult.NoSpace _, CommitResult.Rejected _ -> false;
                     case CommitResult other -> throw new AssertionError("unexpected " + other);
                 };
                 if (committed) vacuums.incrementAndGet();
@@ -283,11 +283,11 @@ class EngineAgainstMapTest {
 
         private void reopen() throws IOException {
             faulty = false;
-            VolumeNumbers before = volume.numbers();
+            VolumeStats before = volume.numbers();
             volume.unmount(random.nextBoolean());
             volume = Volumes.open(disk, files);
             if (!small) assertThat(volume.readOnly().reasons()).isEmpty();
-            VolumeNumbers after = volume.numbers();
+            VolumeStats after = volume.numbers();
             if (!alternatives.isEmpty()) return;
             assertThat(after.datBytes()).isEqualTo(before.datBytes());
             assertThat(after.idxBytes()).isEqualTo(before.idxBytes());
@@ -319,7 +319,7 @@ class EngineAgainstMapTest {
         private void checkOne(long key) throws IOException {
             Optional<byte[]> found = Volumes.get(volume, key);
             Optional<Value> alternative = alternatives.get(key);
-            if (alternative != null && !agree(found, model.get(key)) && agree(found, alternative.orElse(null))) {
+            if (alternative != null && !matches(found, model.get(key)) && matches(found, alternative.orElse(null))) {
                 if (alternative.isPresent()) {
                     model.put(key, alternative.get());
                     cookies.put(key, alternative.get().cookie());
@@ -329,10 +329,10 @@ class EngineAgainstMapTest {
                 return;
             }
             // Check first, because building the message dominates the run time.
-            if (!agree(found, model.get(key))) throw new AssertionError("key " + key + " is " + found.map(Arrays::toString));
+            if (!matches(found, model.get(key))) throw new AssertionError("key " + key + " is " + found.map(Arrays::toString));
         }
 
-        private static boolean agree(Optional<byte[]> found, @Nullable Value expected) {
+        private static boolean matches(Optional<byte[]> found, @Nullable Value expected) {
             return expected == null ? found.isEmpty() : found.isPresent() && Objects.deepEquals(found.get(), expected.data());
         }
     }

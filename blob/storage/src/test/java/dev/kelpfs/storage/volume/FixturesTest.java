@@ -42,19 +42,19 @@ import tools.jackson.databind.json.JsonMapper;
 class FixturesTest {
     private static final String ROOT = "/fixtures/storage/";
     private static final JsonNode EXPECTED = new JsonMapper().readTree(resource("expected.json"));
-    private static final Set<String> DELETED_WHEN_CODED = Set.of("29,02126199f0bd", "29,021c2efb5693", "29,023361c53315");
+    private static final Set<String> DELETED_AFTER_ENCODING = Set.of("29,02126199f0bd", "29,021c2efb5693", "29,023361c53315");
 
     @ParameterizedTest
     @CsvSource({"plain,plain_12,plain", "legacy,legacy_12,plain", "ttl,ttl_18,ttl", "vacuumed,vacuumed_23,vacuumed",
         "before-coding,coded_29,coded"})
-    void everyContentIsGiven(String set, String base, String answers) throws Exception {
+    void readsEveryFile(String set, String base, String responses) throws Exception {
         MemoryDisk disk = load(set, base);
         byte[] datBefore = Volumes.bytes(disk, Volumes.files(base).dat());
         byte[] idxBefore = Volumes.bytes(disk, Volumes.files(base).idx());
         Volume volume = Volumes.open(disk, Volumes.files(base));
         assertThat(volume.readOnly().reasons()).isEmpty();
 
-        JsonNode files = EXPECTED.get(answers).get("files");
+        JsonNode files = EXPECTED.get(responses).get("files");
         assertThat(files.size()).isPositive();
         for (JsonNode file : files) check(volume, file);
 
@@ -64,13 +64,13 @@ class FixturesTest {
     }
 
     private static void check(Volume volume, JsonNode file) throws Exception {
-        String what = file.get("what").asString();
+        String description = file.get("what").asString();
         FileId id = FileId.parse(file.get("fid").asString());
         FindResult found = volume.find(id.key());
         if (file.get("status").asInt() == 404) {
             // Some files were deleted only after the volume was erasure-coded; their contents are not listed.
-            boolean deletedLater = DELETED_WHEN_CODED.contains(file.get("fid").asString());
-            assertThat(found instanceof FindResult.Hit).as(what).isEqualTo(deletedLater);
+            boolean deletedLater = DELETED_AFTER_ENCODING.contains(file.get("fid").asString());
+            assertThat(found instanceof FindResult.Hit).as(description).isEqualTo(deletedLater);
             return;
         }
         try (FindResult.Hit hit = (FindResult.Hit) found) {
@@ -78,18 +78,18 @@ class FixturesTest {
             byte[] data = new byte[record.dataBytes()];
             record.data().get(data);
             NeedleMetadata metadata = record.metadata();
-            if (data.length > 0) assertThat(metadata.cookie()).as(what).isEqualTo(id.cookie());
+            if (data.length > 0) assertThat(metadata.cookie()).as(description).isEqualTo(id.cookie());
             if (metadata.isManifest() && !file.has("path")) return; // Its chunks are listed as separate files.
             String etag = file.get("headers").get("Etag").asString();
-            if (!metadata.isManifest()) assertThat("\"" + metadata.etag() + "\"").as(what).isEqualTo(etag);
+            if (!metadata.isManifest()) assertThat("\"" + metadata.etag() + "\"").as(description).isEqualTo(etag);
             if (metadata.isCompressed()) data = new GZIPInputStream(new ByteArrayInputStream(data)).readAllBytes();
-            assertThat(data).as(what).hasSize(file.get("size").asInt());
-            assertThat(md5(data)).as(what).isEqualTo(file.get("md5").asString());
+            assertThat(data).as(description).hasSize(file.get("size").asInt());
+            assertThat(md5(data)).as(description).isEqualTo(file.get("md5").asString());
         }
     }
 
     @Test
-    void theSuperblockIsRead() throws Exception {
+    void readsSuperblock() throws Exception {
         Volume ttl = Volumes.open(load("ttl", "ttl_18"), Volumes.files("ttl_18"));
         assertThat(ttl.ttl()).isEqualTo(Ttl.parse("3y"));
         Volume vacuumed = Volumes.open(load("vacuumed", "vacuumed_23"), Volumes.files("vacuumed_23"));
@@ -106,7 +106,7 @@ class FixturesTest {
      */
     @ParameterizedTest
     @CsvSource({"plain,plain_12", "ttl,ttl_18", "vacuumed,vacuumed_23", "before-coding,coded_29"})
-    void theSameInputsGiveTheSameBytes(String set, String base) throws Exception {
+    void sameInputsProduceSameBytes(String set, String base) throws Exception {
         MemoryDisk original = load(set, base);
         VolumeFiles files = Volumes.files(base);
         byte[] dat = Volumes.bytes(original, files.dat());
@@ -124,7 +124,7 @@ class FixturesTest {
             volume = VolumeOpener.open(context, files).orElseThrow();
         }
         for (int row = 0; row < idx.length; row += IndexRow.BYTES) {
-            again(volume, nanos, dat, IndexRow.keyBits(ByteBuffer.wrap(idx), row), IndexRow.entry(ByteBuffer.wrap(idx), row));
+            replay(volume, nanos, dat, IndexRow.keyBits(ByteBuffer.wrap(idx), row), IndexRow.entry(ByteBuffer.wrap(idx), row));
         }
         volume.unmount(true);
         byte[] written = Volumes.bytes(copy, files.dat());
@@ -139,7 +139,7 @@ class FixturesTest {
         assertThat(Volumes.bytes(copy, files.idx())).isEqualTo(idx);
     }
 
-    private static void again(Volume volume, AtomicLong nanos, byte[] dat, long keyBits, long entry) throws IOException {
+    private static void replay(Volume volume, AtomicLong nanos, byte[] dat, long keyBits, long entry) throws IOException {
         int offset = (int) IndexEntry.offset(entry);
         int bodyBytes = Math.max(0, IndexEntry.bodyBytes(entry));
         byte[] bytes = Arrays.copyOfRange(dat, offset, offset + (int) RecordVersion.V3.recordBytes(bodyBytes));
@@ -174,7 +174,7 @@ class FixturesTest {
     /** SeaweedFS randomly writes one or two spaces after a colon; everything else is fixed. */
     @ParameterizedTest
     @CsvSource({"plain,plain_12,", "ttl,ttl_18,3y", "vacuumed,vacuumed_23,"})
-    void theInfoFileOfANewVolumeIsTheirs(String set, String base, String ttl) throws Exception {
+    void newInfoFileMatchesSeaweed(String set, String base, String ttl) throws Exception {
         VolumeFiles files = Volumes.files(base);
         MemoryDisk copy = Volumes.disk();
         VolumeContext context = Volumes.context(copy);
@@ -187,7 +187,7 @@ class FixturesTest {
     }
 
     @Test
-    void aLostIndexIsRebuiltFromTheData() throws Exception {
+    void rebuildsMissingIndexFromData() throws Exception {
         MemoryDisk disk = load("plain", "plain_12");
         disk.delete(Volumes.files("plain_12").idx());
         Volume volume = Volumes.open(disk, Volumes.files("plain_12"));

@@ -21,22 +21,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class GroupSyncTest {
-    private static final Ticker STILL = () -> 0;
+    private static final Ticker FROZEN_CLOCK = () -> 0;
 
     /** A file whose syncs can be blocked and made to fail. */
     private static final class SyncedFile implements DiskFile {
         final AtomicInteger syncs = new AtomicInteger();
-        final CountDownLatch firstBegan = new CountDownLatch(1);
-        final CountDownLatch firstMayEnd = new CountDownLatch(1);
+        final CountDownLatch firstSyncStarted = new CountDownLatch(1);
+        final CountDownLatch firstSyncReleased = new CountDownLatch(1);
         volatile boolean broken;
         volatile boolean runsOutOfMemory;
 
         @Override
         public void sync() throws IOException {
             if (syncs.incrementAndGet() == 1) {
-                firstBegan.countDown();
+                firstSyncStarted.countDown();
                 try {
-                    firstMayEnd.await();
+                    firstSyncReleased.await();
                 } catch (InterruptedException stop) {
                     throw new IOException(stop);
                 }
@@ -74,41 +74,41 @@ class GroupSyncTest {
 
     @Test
     @Timeout(60)
-    void aFailedSyncFailsAllWaitingWrites() {
-        file.firstMayEnd.countDown();
+    void failedSyncFailsAllWaitingWrites() {
+        file.firstSyncReleased.countDown();
         file.runsOutOfMemory = true;
-        GroupSync commit = new GroupSync(file, Runnable::run, STILL);
+        GroupSync commit = new GroupSync(file, Runnable::run, FROZEN_CLOCK);
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(commit::await).isInstanceOf(IOException.class).hasMessageContaining("OutOfMemoryError");
         }
     }
 
     @Test
-    void writesDuringASyncShareTheNextOne() throws Exception {
+    void writesDuringSyncShareNextSync() throws Exception {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            GroupSync commit = new GroupSync(file, threads, STILL);
-            AtomicInteger asked = new AtomicInteger();
-            AtomicInteger answered = new AtomicInteger();
+            GroupSync commit = new GroupSync(file, threads, FROZEN_CLOCK);
+            AtomicInteger requested = new AtomicInteger();
+            AtomicInteger completed = new AtomicInteger();
             List<Thread> waiters = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 waiters.add(Thread.ofVirtual().start(() -> {
-                    asked.incrementAndGet();
+                    requested.incrementAndGet();
                     try {
                         commit.await();
-                        answered.incrementAndGet();
+                        completed.incrementAndGet();
                     } catch (IOException failed) {
                         throw new IllegalStateException(failed);
                     }
                 }));
-                if (i == 0) file.firstBegan.await();
+                if (i == 0) file.firstSyncStarted.await();
             }
-            while (asked.get() < 20 || !waiters.stream().allMatch(GroupSyncTest::waits)) {
+            while (requested.get() < 20 || !waiters.stream().allMatch(GroupSyncTest::isAwaitingSync)) {
                 Thread.onSpinWait();
             }
-            assertThat(answered).hasValue(0);
-            file.firstMayEnd.countDown();
+            assertThat(completed).hasValue(0);
+            file.firstSyncReleased.countDown();
             for (Thread waiter : waiters) waiter.join();
-            assertThat(answered).hasValue(20);
+            assertThat(completed).hasValue(20);
             assertThat(file.syncs).hasValue(2);
         }
     }
@@ -122,10 +122,10 @@ class GroupSyncTest {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             GroupSync commit = new GroupSync(file, threads, hours, Duration.ofHours(1));
             Thread first = waiter(commit);
-            file.firstBegan.await();
+            file.firstSyncStarted.await();
             List<Thread> others = List.of(waiter(commit), waiter(commit));
-            while (!others.stream().allMatch(GroupSyncTest::waits)) Thread.onSpinWait();
-            file.firstMayEnd.countDown();
+            while (!others.stream().allMatch(GroupSyncTest::isAwaitingSync)) Thread.onSpinWait();
+            file.firstSyncReleased.countDown();
             // Three appends were waiting when the first sync finished. Two are still waiting; their sync starts when
             // another append arrives.
             first.join();
@@ -137,8 +137,8 @@ class GroupSyncTest {
 
     @Test
     @Timeout(60)
-    void aSyncIsDelayedAtMostForTheDurationOfTheLastOne() throws Exception {
-        file.firstMayEnd.countDown();
+    void syncDelayIsBoundedByPreviousSyncDuration() throws Exception {
+        file.firstSyncReleased.countDown();
         AtomicLong nanos = new AtomicLong();
         Ticker tenMillis = () -> nanos.addAndGet(Duration.ofMillis(10).toNanos());
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -155,7 +155,7 @@ class GroupSyncTest {
     /**
      * Returns whether the thread is waiting for a sync; a thread still waiting for the lock has not requested one yet.
      */
-    private static boolean waits(Thread thread) {
+    private static boolean isAwaitingSync(Thread thread) {
         return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("awaitUninterruptibly"));
     }
 
@@ -170,10 +170,10 @@ class GroupSyncTest {
     }
 
     @Test
-    void afterAFailedSyncNoWriteIsReportedAsDurable() throws Exception {
-        file.firstMayEnd.countDown();
+    void noWriteIsDurableAfterFailedSync() throws Exception {
+        file.firstSyncReleased.countDown();
         file.broken = true;
-        GroupSync commit = new GroupSync(file, Runnable::run, STILL);
+        GroupSync commit = new GroupSync(file, Runnable::run, FROZEN_CLOCK);
         assertThatThrownBy(commit::await).isInstanceOf(IOException.class).hasMessageContaining("planned");
         file.broken = false;
         assertThatThrownBy(commit::await).isInstanceOf(IOException.class);
@@ -181,11 +181,11 @@ class GroupSyncTest {
     }
 
     @Test
-    void syncsInTheCallerWhenTheDiskHasNoThreadLeft() throws Exception {
-        file.firstMayEnd.countDown();
+    void syncsOnCallerThreadWhenExecutorRejects() throws Exception {
+        file.firstSyncReleased.countDown();
         GroupSync commit = new GroupSync(file, _ -> {
             throw new RejectedExecutionException("full");
-        }, STILL);
+        }, FROZEN_CLOCK);
         commit.await();
         commit.await();
         assertThat(file.syncs).hasValue(2);

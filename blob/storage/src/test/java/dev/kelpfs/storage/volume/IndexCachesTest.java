@@ -55,9 +55,9 @@ class IndexCachesTest {
         return files.indexDirectory().resolve(files.name() + suffix);
     }
 
-    private void assertCaches(VolumeFiles files, boolean there) throws IOException {
+    private void assertCaches(VolumeFiles files, boolean present) throws IOException {
         for (String suffix : new String[] {".ldb", ".cpldb", ".rdb", ".sdx"}) {
-            assertThat(disk.exists(index(files, suffix))).as(suffix).isEqualTo(there);
+            assertThat(disk.exists(index(files, suffix))).as(suffix).isEqualTo(present);
         }
         assertThat(disk.exists(files.indexDirectory().resolve("17.sdx"))).isTrue();
     }
@@ -70,7 +70,7 @@ class IndexCachesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/data", "/index"})
-    void anIndexThatIsUsedAsItIsKeepsThem(String indexDirectory) throws IOException {
+    void unchangedIndexKeepsCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         assertContents(files);
@@ -79,7 +79,7 @@ class IndexCachesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/data", "/index"})
-    void aRebuiltIndexRemovesThem(String indexDirectory) throws IOException {
+    void indexRebuildRemovesCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         byte[] idx = Volumes.bytes(disk, files.idx());
@@ -100,7 +100,7 @@ class IndexCachesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/data", "/index"})
-    void aFixRemovesThem(String indexDirectory) throws IOException {
+    void fixRemovesCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         IndexFix.Result result = IndexFix.run(disk, Volumes.random(), files, new IndexFix.Options(true, false), _ -> {});
@@ -111,7 +111,7 @@ class IndexCachesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/data", "/index"})
-    void aVacuumRemovesThem(String indexDirectory) throws IOException {
+    void vacuumRemovesCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         Volume volume = Volumes.open(disk, files);
@@ -124,7 +124,7 @@ class IndexCachesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/data", "/index"})
-    void aVacuumThatTheNextStartCompletesRemovesThem(String indexDirectory) throws IOException {
+    void vacuumCompletedAtStartupRemovesCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         disk.rename(files.idx(), files.compactedIdx());
@@ -136,7 +136,7 @@ class IndexCachesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/data", "/index"})
-    void theyGoWithTheVolume(String indexDirectory) throws IOException {
+    void volumeDeletionRemovesCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         VolumeRemoval.removeAll(disk, files);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.repair.IndexFix;
 import dev.kelpfs.storage.repair.VolumeScan;
 import java.io.IOException;
@@ -46,18 +46,18 @@ class IndexFixTest {
     }
 
     @Test
-    void theRebuiltIndexHasTheSameRows() throws IOException {
+    void rebuiltIndexHasSameRows() throws IOException {
         volume(true);
         byte[] before = Volumes.bytes(disk, Volumes.FILES.idx());
         IndexFix.Result.Rebuilt rebuilt = (IndexFix.Result.Rebuilt) fix(ALL);
         assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEqualTo(before);
         assertThat(rebuilt.findings().liveNeedles()).isEqualTo(3);
         assertThat(rebuilt.findings().deadRecords()).isEqualTo(2);
-        assertThat(rebuilt.findings().damages()).isZero();
+        assertThat(rebuilt.findings().corruptions()).isZero();
     }
 
     @Test
-    void deletedFilesStayDeletedWithAnIndexOfLiveRows() throws IOException {
+    void deletedFilesStayDeletedWithLiveOnlyIndex() throws IOException {
         volume(true);
         assertThat(fix(LIVE_ONLY)).isInstanceOf(IndexFix.Result.Rebuilt.class);
         Volume volume = Volumes.open(disk);
@@ -68,7 +68,7 @@ class IndexFixTest {
     }
 
     @Test
-    void anIndexOfLiveRowsHasNoDeletions() throws IOException {
+    void liveOnlyIndexHasNoDeletions() throws IOException {
         volume(false);
         IndexFix.Result.Rebuilt rebuilt = (IndexFix.Result.Rebuilt) fix(LIVE_ONLY);
         assertThat(rebuilt.findings().rows()).isEqualTo(3);
@@ -76,7 +76,7 @@ class IndexFixTest {
     }
 
     @Test
-    void anIncompleteLastRecordIsNotDamage() throws IOException {
+    void tornLastRecordIsNotCorruption() throws IOException {
         volume(false);
         byte[] dat = Volumes.bytes(disk, Volumes.FILES.dat());
         byte[] torn = Arrays.copyOf(dat, dat.length + 24);
@@ -88,16 +88,16 @@ class IndexFixTest {
     }
 
     @Test
-    void volumesWithAnInterruptedVacuumAreRefused() throws IOException {
+    void rejectsVolumeWithInterruptedVacuum() throws IOException {
         volume(false);
         Volumes.write(disk, Volumes.FILES.compactionCommit(), new byte[0]);
-        assertThatThrownBy(() -> fix(ALL)).isInstanceOf(RefusedVolumeException.class).hasMessageContaining(".cpc");
+        assertThatThrownBy(() -> fix(ALL)).isInstanceOf(VolumeRejectedException.class).hasMessageContaining(".cpc");
         assertThatThrownBy(() -> VolumeScan.open(disk, Volumes.random(), Volumes.FILES))
-                .isInstanceOf(RefusedVolumeException.class).hasMessageContaining(".cpc");
+                .isInstanceOf(VolumeRejectedException.class).hasMessageContaining(".cpc");
     }
 
     @Test
-    void aScanDistinguishesLiveDeadAndUnindexedRecords() throws IOException {
+    void scanDistinguishesLiveDeadAndUnindexedRecords() throws IOException {
         volume(true);
         byte[] idx = Volumes.bytes(disk, Volumes.FILES.idx());
         List<String> records = new ArrayList<>();

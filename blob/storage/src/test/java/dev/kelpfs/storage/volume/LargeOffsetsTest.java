@@ -10,7 +10,7 @@ import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.storage.files.LargeIndexRows;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.RecordEncoder;
@@ -50,11 +50,11 @@ class LargeOffsetsTest {
     }
 
     @Test
-    void aRowWithAHighByteIsRecognisedAndItsVolumeIsLeftAlone() throws IOException {
+    void detectsFiveByteOffsetAndLeavesVolumeUntouched() throws IOException {
         VolumeFiles files = volume(OFFSET);
         // Check this first: treating the index as corrupt would trigger a scan of the entire sparse file.
-        assertThat(isRecognised(files)).isTrue();
-        assertThatThrownBy(() -> VolumeOpener.open(Volumes.context(disk), files)).isInstanceOf(RefusedVolumeException.class)
+        assertThat(isRecognized(files)).isTrue();
+        assertThatThrownBy(() -> VolumeOpener.open(Volumes.context(disk), files)).isInstanceOf(VolumeRejectedException.class)
                 .hasMessageContaining(files.idx().toString())
                 .hasMessageContaining("5-byte offsets (large-disk build)")
                 .hasMessageContaining("this server supports only 4-byte offsets")
@@ -64,14 +64,14 @@ class LargeOffsetsTest {
     }
 
     @Test
-    void theRecordMustBeAtTheFiveByteOffset() throws IOException {
+    void requiresRecordAtFiveByteOffset() throws IOException {
         // The same row without its high byte: nothing in the index matches, so it is treated as a corrupt index with
         // regular rows.
         VolumeFiles files = volume(OFFSET - (3L << 32) * RecordVersion.UNIT_BYTES);
-        assertThat(isRecognised(files)).isFalse();
+        assertThat(isRecognized(files)).isFalse();
     }
 
-    private boolean isRecognised(VolumeFiles files) throws IOException {
+    private boolean isRecognized(VolumeFiles files) throws IOException {
         try (DiskFile idx = disk.open(files.idx(), Open.READ); DiskFile dat = disk.open(files.dat(), Open.READ)) {
             return LargeIndexRows.areUsedIn(idx, dat);
         }

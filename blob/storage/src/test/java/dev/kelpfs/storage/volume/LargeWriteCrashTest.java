@@ -37,13 +37,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class LargeWriteCrashTest {
     private static final int MAX_LOSSES = 400;
-    private static final int MANY = 700;
+    private static final int KEY_COUNT = 700;
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
     private final AtomicLong states = new AtomicLong();
 
     /** Generates changes of up to five pages each, mixed with small ones. */
-    private static CrashScript draw(SplittableRandom random, int count) {
+    private static CrashScript generate(SplittableRandom random, int count) {
         RecordVersion version = RecordVersion.of(random.nextInt(1, 4)).orElseThrow();
         Path index = random.nextInt(4) == 0 ? Path.of("/index") : Volumes.DATA;
         List<Step> steps = new ArrayList<>();
@@ -65,10 +65,10 @@ class LargeWriteCrashTest {
     }
 
     @Test
-    void everySubsetOfPagesOfOneOrTwoWritesIsLost() {
+    void survivesLossOfAnyPagesInOneOrTwoWrites() {
         long done = SeededRounds.run("power loss in large writes", 60, seed -> {
             SplittableRandom random = seed.random();
-            CrashScript script = draw(random, random.nextInt(1, 3));
+            CrashScript script = generate(random, random.nextInt(1, 3));
             int calls = CrashRun.of(script, FaultPlan.NONE).calls.size();
             for (int crash = 1; crash <= calls + 1; crash++) {
                 CrashRun run = CrashRun.of(script, FaultPlan.crashAt(crash, random.nextInt(12_000)));
@@ -79,19 +79,19 @@ class LargeWriteCrashTest {
                 } while (losses.next() && ++number < MAX_LOSSES);
             }
         });
-        counted("after a power loss in large writes", done, 60, 20_000);
+        assertStateCount("after a power loss in large writes", done, 60, 20_000);
     }
 
     @Test
-    void randomSubsetsInLongerHistories() {
+    void survivesRandomPageLossInLongHistories() {
         long done = SeededRounds.run("power loss in large writes, drawn", 300, seed -> {
             SplittableRandom random = seed.random();
-            CrashScript script = draw(random, 8);
+            CrashScript script = generate(random, 8);
             int calls = CrashRun.of(script, FaultPlan.NONE).calls.size();
             CrashRun run = CrashRun.of(script, FaultPlan.crashAt(random.nextInt(1, calls + 2), random.nextInt(20_000)));
             for (int i = 0; i < 40; i++) powerLoss(run, PowerLossChoices.random(random), "loss " + i);
         });
-        counted("after a power loss in large writes, sampled", done, 300, 10_000);
+        assertStateCount("after a power loss in large writes, sampled", done, 300, 10_000);
     }
 
     private void powerLoss(CrashRun run, PowerLossChoices losses, String description) throws IOException {
@@ -108,7 +108,7 @@ class LargeWriteCrashTest {
     /** A torn row that is still contiguous with its neighbors, because both lengths yield the same record size. */
     @ParameterizedTest
     @EnumSource
-    void aRowWithoutTheLastByteOfItsLengthIsRepaired(RecordVersion version) throws IOException {
+    void repairsRowWithTornLength(RecordVersion version) throws IOException {
         for (int lastByte = 1; lastByte <= 3; lastByte++) {
             MemoryDisk disk = Volumes.disk();
             Volumes.createFiles(disk, version);
@@ -136,11 +136,11 @@ class LargeWriteCrashTest {
     /** Opening checks only the last rows; for an older row, the record itself supplies the correct length. */
     @ParameterizedTest
     @EnumSource
-    void anOlderRowWithoutTheLastByteOfItsLengthLosesNothing(RecordVersion version) throws IOException {
+    void oldRowWithTornLengthLosesNothing(RecordVersion version) throws IOException {
         MemoryDisk disk = Volumes.disk();
         writeWithTornOldRows(disk, version);
-        byte[] data = old(version, 1);
-        byte[] large = old(version, 2);
+        byte[] data = oldContent(version, 1);
+        byte[] large = oldContent(version, 2);
         Volume opened = Volumes.open(disk);
         assertThat(Volumes.get(opened, 1)).hasValue(data);
         try (FindResult.Hit hit = (FindResult.Hit) opened.find(Volumes.key(2))) {
@@ -151,7 +151,7 @@ class LargeWriteCrashTest {
             assertThat(end.array()).isEqualTo(Arrays.copyOfRange(large, large.length - 100, large.length));
             assertThat(needle.verify().dataBytes()).isEqualTo(large.length);
         }
-        assertThat(Volumes.put(opened, 3, 1, old(version, 3))).isInstanceOf(AppendResult.Unchanged.class);
+        assertThat(Volumes.put(opened, 3, 1, oldContent(version, 3))).isInstanceOf(AppendResult.Unchanged.class);
         assertThat(Volumes.put(opened, 3, 1, large)).isInstanceOf(AppendResult.Stored.class);
         assertThat(opened.delete(Volumes.key(4), Optional.of(Volumes.cookie(1)), Durability.PROCESS_DEATH))
                 .isInstanceOf(DeleteResult.Deleted.class);
@@ -166,7 +166,7 @@ class LargeWriteCrashTest {
     private static void writeWithTornOldRows(MemoryDisk disk, RecordVersion version) throws IOException {
         Volumes.createFiles(disk, version);
         Volume volume = Volumes.open(disk);
-        for (long key = 1; key <= 4; key++) Volumes.put(volume, key, 1, old(version, key));
+        for (long key = 1; key <= 4; key++) Volumes.put(volume, key, 1, oldContent(version, key));
         for (long key = 5; key <= 200; key++) Volumes.put(volume, key, 1, new byte[] {1, 2, 3, 4});
         volume.unmount(true);
         byte[] idx = Volumes.bytes(disk, Volumes.FILES.idx());
@@ -177,14 +177,14 @@ class LargeWriteCrashTest {
         Volumes.write(disk, Volumes.FILES.idx(), idx);
     }
 
-    private static byte[] old(RecordVersion version, long key) {
-        int beside = version == RecordVersion.V1 ? 0 : 10;
-        return new Seed(key).bytes((key == 2 ? 1 << 21 : 4096) + 3 - beside);
+    private static byte[] oldContent(RecordVersion version, long key) {
+        int overhead = version == RecordVersion.V1 ? 0 : 10;
+        return new Seed(key).bytes((key == 2 ? 1 << 21 : 4096) + 3 - overhead);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aVacuumRepairsSuchRows(RecordVersion version) throws IOException {
+    void vacuumRepairsRowsWithTornLength(RecordVersion version) throws IOException {
         for (boolean dropping : new boolean[] {false, true}) {
             MemoryDisk disk = Volumes.disk();
             writeWithTornOldRows(disk, version);
@@ -199,7 +199,7 @@ class LargeWriteCrashTest {
             byte[] idx = Volumes.bytes(disk, Volumes.FILES.idx());
             for (int row = 0; row < 4; row++) assertThat(idx[(row + 1) * IndexRow.BYTES - 1]).isEqualTo((byte) 3);
             volume = Volumes.open(disk);
-            for (long key = 1; key <= 4; key++) assertThat(Volumes.get(volume, key)).hasValue(old(version, key));
+            for (long key = 1; key <= 4; key++) assertThat(Volumes.get(volume, key)).hasValue(oldContent(version, key));
         }
     }
 
@@ -207,10 +207,10 @@ class LargeWriteCrashTest {
      * A startup writes many rows, any page of which may be lost. The next startup redoes the work, and no data is lost.
      */
     @Test
-    void anIndexOfManyPagesThatIsMadeAnewOrCompleted() throws IOException {
+    void survivesPowerLossWhileRebuildingMultiPageIndex() throws IOException {
         MemoryDisk whole = Volumes.disk();
         Volume volume = Volumes.create(whole);
-        for (int key = 1; key <= MANY; key++) Volumes.put(volume, key, 1, new byte[] {1, 2, 3, 4, (byte) key});
+        for (int key = 1; key <= KEY_COUNT; key++) Volumes.put(volume, key, 1, new byte[] {1, 2, 3, 4, (byte) key});
         volume.unmount(true);
         byte[] idx = Volumes.bytes(whole, Volumes.FILES.idx());
         byte[] half = new byte[idx.length];
@@ -229,10 +229,10 @@ class LargeWriteCrashTest {
                 }
                 PowerLossEnumerator losses = new PowerLossEnumerator();
                 do {
-                    everything(starting.afterPowerLoss(losses), left.length + " bytes, crash " + crash);
+                    assertAllPresent(starting.afterPowerLoss(losses), left.length + " bytes, crash " + crash);
                 } while (losses.next());
                 for (int i = 0; i < 20; i++) {
-                    everything(starting.afterPowerLoss(PowerLossChoices.random(random)), left.length + " bytes, crash " + crash);
+                    assertAllPresent(starting.afterPowerLoss(PowerLossChoices.random(random)), left.length + " bytes, crash " + crash);
                 }
                 if (!starting.hasCrashed()) break;
             }
@@ -241,18 +241,18 @@ class LargeWriteCrashTest {
         assertThat(states.get()).isGreaterThan(200);
     }
 
-    private void everything(MemoryDisk left, String description) throws IOException {
+    private void assertAllPresent(MemoryDisk left, String description) throws IOException {
         Volume volume = Volumes.open(left);
         assertThat(volume.readOnly().reasons()).as(description).isEmpty();
-        for (int key = 1; key <= MANY; key++) {
+        for (int key = 1; key <= KEY_COUNT; key++) {
             assertThat(Volumes.get(volume, key)).as("%s, key %d", description, key).hasValue(new byte[] {1, 2, 3, 4, (byte) key});
         }
         volume.unmount(false);
         states.incrementAndGet();
     }
 
-    private void counted(String description, long rounds, long wanted, long least) {
+    private void assertStateCount(String description, long rounds, long defaultRounds, long minStates) {
         System.out.println(states + " states " + description + ", all valid");
-        if (rounds >= wanted / 10) assertThat(states.get()).isGreaterThanOrEqualTo(least * rounds / wanted / 2);
+        if (rounds >= defaultRounds / 10) assertThat(states.get()).isGreaterThanOrEqualTo(minStates * rounds / defaultRounds / 2);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.repair.VolumeScan;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class LeadingRowsTest {
         volume.unmount(true);
     }
 
-    private void holdsEverything() throws IOException {
+    private void assertAllPresent() throws IOException {
         Volume volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).isEmpty();
         assertThat(Volumes.get(volume, 1)).isEmpty();
@@ -41,33 +41,33 @@ class LeadingRowsTest {
 
     @ParameterizedTest
     @CsvSource({"-1,1", "-1,5", "-1,9", "0,1", "0,5"})
-    void theFirstRecordsGetTheirRowsBack(int bodyBytes, int rows) throws IOException {
+    void restoresRowsOfFirstRecords(int bodyBytes, int rows) throws IOException {
         writeVolume();
         byte[] whole = Volumes.bytes(disk, FILES.idx());
         ByteBuffer bad = ByteBuffer.wrap(whole.clone());
         for (int row = 0; row < rows; row++) bad.putLong(0).putInt(0).putInt(bodyBytes);
         Volumes.write(disk, FILES.idx(), bad.array());
-        assertThatThrownBy(() -> VolumeScan.open(disk, Volumes.random(), FILES)).isInstanceOf(RefusedVolumeException.class)
+        assertThatThrownBy(() -> VolumeScan.open(disk, Volumes.random(), FILES)).isInstanceOf(VolumeRejectedException.class)
                 .hasMessageContaining("weed fix");
-        holdsEverything();
+        assertAllPresent();
         assertThat(Volumes.bytes(disk, FILES.idx())).isEqualTo(whole);
-        holdsEverything();
+        assertAllPresent();
     }
 
     @Test
-    void deletionsWithoutMarkerAreNotDamageIfTheRecordsHaveRows() throws IOException {
+    void acceptsMarkerlessDeletionsIfAllRecordsHaveRows() throws IOException {
         writeVolume();
         byte[] whole = Volumes.bytes(disk, FILES.idx());
         ByteBuffer more = ByteBuffer.allocate(whole.length + 2 * IndexRow.BYTES);
         for (int row = 0; row < 2; row++) more.putLong(100 + row).putInt(0).putInt(-1);
         more.put(whole);
         Volumes.write(disk, FILES.idx(), more.array());
-        holdsEverything();
+        assertAllPresent();
         assertThat(Volumes.bytes(disk, FILES.idx())).isEqualTo(more.array());
     }
 
     @Test
-    void aVolumeOfNothingButDeletionsWithoutAMarkerIsLeftAlone() throws IOException {
+    void acceptsVolumeWithOnlyMarkerlessDeletions() throws IOException {
         Volumes.create(disk).unmount(true);
         byte[] row = ByteBuffer.allocate(IndexRow.BYTES).putLong(5).putInt(0).putInt(-1).array();
         Volumes.write(disk, FILES.idx(), row);

@@ -14,7 +14,7 @@ import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossEnumerator;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.storage.files.RefusedVolumeException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
@@ -43,58 +43,58 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OpeningTest {
     private static final byte[] HELLO = "hello world".getBytes(StandardCharsets.UTF_8);
     private static final byte[] WORLD = "world".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
     private final MemoryDisk disk = Volumes.disk();
 
     @ParameterizedTest
     @EnumSource
-    void volumesOfEveryVersionKeepTheirVersion(RecordVersion version) throws Exception {
+    void preservesRecordVersion(RecordVersion version) throws Exception {
         Volumes.createFiles(disk, version);
         Volume volume = Volumes.open(disk);
         assertThat(volume.version()).isEqualTo(version);
         Volumes.put(volume, 1, 1, HELLO);
         Volumes.put(volume, 2, 1, HELLO);
-        Volumes.put(volume, 3, 1, NOTHING);
+        Volumes.put(volume, 3, 1, EMPTY);
         Volumes.put(volume, 1, 1, WORLD);
         volume.delete(Volumes.key(2), Optional.of(Volumes.cookie(1)), Durability.POWER_LOSS);
-        contents(volume);
+        assertContents(volume);
         volume.unmount(true);
-        lastRecordIsTheMarkerOf(version, 2);
+        assertLastRecordIsMarker(version, 2);
 
         volume = Volumes.open(disk);
-        contents(volume);
+        assertContents(volume);
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         // Between copy and commit, so that the catch-up writes a record and a marker in this version.
         Volumes.put(volume, 4, 1, HELLO);
         volume.delete(Volumes.key(1), Optional.of(Volumes.cookie(1)), Durability.PROCESS_DEATH);
         Volumes.put(volume, 1, 1, WORLD);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
-        contents(volume);
+        assertContents(volume);
         volume.delete(Volumes.key(4), Optional.of(Volumes.cookie(1)), Durability.PROCESS_DEATH);
         volume.unmount(true);
         assertThat(Volumes.bytes(disk, FILES.dat())[0]).isEqualTo((byte) version.number());
-        lastRecordIsTheMarkerOf(version, 4);
+        assertLastRecordIsMarker(version, 4);
 
         volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).isEmpty();
-        contents(volume);
+        assertContents(volume);
         volume.unmount(true);
         disk.delete(FILES.idx());
         volume = Volumes.open(disk);
         assertThat(volume.version()).isEqualTo(version);
-        contents(volume);
+        assertContents(volume);
         assertThat(Volumes.get(volume, 4)).isEmpty();
     }
 
-    private static void contents(Volume volume) throws IOException {
+    private static void assertContents(Volume volume) throws IOException {
         assertThat(Volumes.get(volume, 1)).hasValue(WORLD);
         assertThat(Volumes.get(volume, 2)).isEmpty();
-        assertThat(Volumes.get(volume, 3)).hasValue(NOTHING);
+        assertThat(Volumes.get(volume, 3)).hasValue(EMPTY);
     }
 
-    private void lastRecordIsTheMarkerOf(RecordVersion version, long key) throws IOException {
+    private void assertLastRecordIsMarker(RecordVersion version, long key) throws IOException {
         byte[] dat = Volumes.bytes(disk, FILES.dat());
         int at = dat.length - (int) version.recordBytes(0);
         ByteBuffer marker = ByteBuffer.wrap(dat, at, dat.length - at).slice();
@@ -106,7 +106,7 @@ class OpeningTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V2", "V3"})
-    void extraBytesBehindTheSuperblockAreSteppedOver(RecordVersion version) throws Exception {
+    void skipsExtraBytesAfterSuperblock(RecordVersion version) throws Exception {
         Volumes.createFiles(disk, version);
         byte[] superblock = Volumes.bytes(disk, FILES.dat());
         superblock[7] = 16;
@@ -132,17 +132,17 @@ class OpeningTest {
     }
 
     @Test
-    void anImpossibleLengthOfExtraBytesIsDamageOfThatVolumeAlone() throws Exception {
+    void invalidExtraLengthMarksOnlyThatVolumeCorrupt() throws Exception {
         Volumes.create(disk).unmount(true);
         byte[] superblock = Volumes.bytes(disk, FILES.dat());
         superblock[6] = 1;
         Volumes.write(disk, FILES.dat(), superblock);
-        assertThat(Volumes.open(disk).readOnly().reasons().get(ReadOnlyCause.DAMAGED)).contains("declares 256 extra bytes");
+        assertThat(Volumes.open(disk).readOnly().reasons().get(ReadOnlyCause.CORRUPT)).contains("declares 256 extra bytes");
     }
 
     @ParameterizedTest
     @EnumSource
-    void theRecordsDecideWhenSuperblockAndInfoFileNameDifferentVersions(RecordVersion actual) throws Exception {
+    void infersVersionFromRecordsOnMismatch(RecordVersion actual) throws Exception {
         for (RecordVersion wrong : RecordVersion.values()) {
             for (boolean inSuperblock : new boolean[] {true, false}) {
                 if (wrong == actual) continue;
@@ -157,14 +157,14 @@ class OpeningTest {
                 if (!inSuperblock) VolumeInfoFile.write(fresh, FILES.vif(), VolumeInfo.fresh(wrong, 0));
                 volume = Volumes.open(fresh);
                 assertThat(volume.version()).isEqualTo(actual);
-                assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.DAMAGED);
+                assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.CORRUPT);
                 assertThat(Volumes.get(volume, 1)).hasValue(HELLO);
             }
         }
     }
 
     @Test
-    void theIndexOfALargeDiskBuildIsRecognisedAndLeftAlone() throws Exception {
+    void detectsLargeDiskIndexAndLeavesItUntouched() throws Exception {
         Volume volume = Volumes.create(disk);
         for (int key = 1; key <= 20; key++) Volumes.put(volume, key, 1, HELLO);
         volume.delete(Volumes.key(3), Optional.empty(), Durability.PROCESS_DEATH);
@@ -176,13 +176,13 @@ class OpeningTest {
             large.putLong(small.getLong()).putInt(small.getInt()).put((byte) 0).putInt(small.getInt());
         }
         Volumes.write(disk, FILES.idx(), large.array());
-        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(RefusedVolumeException.class)
+        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class)
                 .hasMessageContaining("7.idx").hasMessageContaining("5-byte offsets (large-disk build)");
         assertThat(Volumes.bytes(disk, FILES.idx())).isEqualTo(large.array());
     }
 
     @Test
-    void aTornTailOnAFullDiskDoesNotPreventReads() throws Exception {
+    void tornTailOnFullDiskDoesNotPreventReads() throws Exception {
         MemoryDisk small = new MemoryDisk(InstantSource.fixed(Volumes.NOW), 4_000);
         small.createDirectories(Volumes.DATA);
         Volume volume = Volumes.create(small);
@@ -195,8 +195,8 @@ class OpeningTest {
         Path other = Volumes.DATA.resolve("other");
         Volumes.write(small, other, new byte[(int) small.space(Volumes.DATA).freeBytes()]);
         volume = Volumes.open(small);
-        assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.DAMAGED);
-        assertThat(volume.readOnly().writeRefusal().orElseThrow()).contains("/data/7.dat", "free up space");
+        assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.CORRUPT);
+        assertThat(volume.readOnly().writeRejection().orElseThrow()).contains("/data/7.dat", "free up space");
         assertThat(Volumes.get(volume, 1)).hasValue(HELLO);
         volume.unmount(false);
         assertThat(Volumes.bytes(small, FILES.dat())).isEqualTo(torn);
@@ -204,7 +204,7 @@ class OpeningTest {
         volume = Volumes.open(small);
         assertThat(volume.readOnly().reasons()).isEmpty();
         assertThat(Volumes.bytes(small, FILES.dat())).isEqualTo(whole);
-        assertThat(Volumes.bytes(small, FILES.cutTail(whole.length))).isEqualTo(Arrays.copyOfRange(torn, whole.length, torn.length));
+        assertThat(Volumes.bytes(small, FILES.truncatedTail(whole.length))).isEqualTo(Arrays.copyOfRange(torn, whole.length, torn.length));
     }
 
     @Test
@@ -220,7 +220,7 @@ class OpeningTest {
             Volumes.open(disk).unmount(true);
             assertThat(Volumes.bytes(disk, FILES.dat())).isEqualTo(whole);
         }
-        Path first = FILES.cutTail(whole.length);
+        Path first = FILES.truncatedTail(whole.length);
         Path second = first.resolveSibling(first.getFileName() + ".1");
         assertThat(Volumes.bytes(disk, first)).hasSize(40).containsOnly(7);
         assertThat(Volumes.bytes(disk, second)).hasSize(40).containsOnly(9);
@@ -229,7 +229,7 @@ class OpeningTest {
     }
 
     @Test
-    void removedTailsAreSyncedBeforeTheyAreCut() throws Exception {
+    void syncsSavedTailBeforeTruncating() throws Exception {
         Volume volume = Volumes.create(disk);
         Volumes.put(volume, 1, 1, HELLO);
         volume.unmount(true);
@@ -243,12 +243,12 @@ class OpeningTest {
         do {
             MemoryDisk left = faulty.afterPowerLoss(losses);
             assertThat(Volumes.bytes(left, FILES.dat())).isEqualTo(whole);
-            assertThat(Volumes.bytes(left, FILES.cutTail(whole.length))).hasSize(40).containsOnly(7);
+            assertThat(Volumes.bytes(left, FILES.truncatedTail(whole.length))).hasSize(40).containsOnly(7);
         } while (losses.next());
     }
 
     @Test
-    void theLargestOffsetIsTheLimitForEmptyFilesToo(@TempDir Path directory) throws Exception {
+    void maxOffsetAlsoLimitsEmptyFiles(@TempDir Path directory) throws Exception {
         Disk real = RealDisk.create();
         VolumeFiles files = new VolumeFiles(FILES.name(), directory, directory);
         VolumeContext context = Volumes.context(real);
@@ -267,7 +267,7 @@ class OpeningTest {
         assertThat(volume.readOnly().reasons()).isEmpty();
         assertThat(Volumes.get(volume, 1)).hasValue(HELLO);
         assertThat(Volumes.put(volume, 2, 1, WORLD)).isInstanceOf(AppendResult.VolumeFull.class);
-        assertThat(Volumes.put(volume, 2, 1, NOTHING)).isInstanceOf(AppendResult.VolumeFull.class);
+        assertThat(Volumes.put(volume, 2, 1, EMPTY)).isInstanceOf(AppendResult.VolumeFull.class);
         volume.delete(Volumes.key(1), Optional.empty(), Durability.PROCESS_DEATH);
         assertThat(Volumes.get(volume, 1)).isEmpty();
         volume.unmount(false);

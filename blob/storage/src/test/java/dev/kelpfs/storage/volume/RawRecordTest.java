@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleMetadata;
@@ -49,7 +49,7 @@ class RawRecordTest {
     }
 
     @Test
-    void onlyADamagedRecordIsRestored() throws IOException {
+    void restoresOnlyCorruptRecord() throws IOException {
         byte[] newer = HELLO.clone();
         newer[0]++;
         RawRecord old = record(RecordVersion.V3, draft(5, 7, HELLO));
@@ -63,13 +63,13 @@ class RawRecordTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCopyHasTheSameBytesButForItsTime(RecordVersion version) throws IOException {
+    void copyIsIdenticalExceptForTimestamp(RecordVersion version) throws IOException {
         RawRecord record = record(version, draft(5, 7, HELLO));
         Volumes.createFiles(targetDisk, version);
         Volume volume = Volumes.open(targetDisk);
         Volumes.put(volume, 1, 1, new byte[] {1});
         assertThat(append(volume, 5, record)).isInstanceOf(AppendResult.Stored.class);
-        VolumeNumbers once = volume.numbers();
+        VolumeStats once = volume.numbers();
         assertThat(append(volume, 5, record))
                 .isEqualTo(new AppendResult.Unchanged(HELLO.length, NeedleChecksum.of(ByteBuffer.wrap(HELLO))));
         assertThat(volume.numbers()).isEqualTo(once);
@@ -90,7 +90,7 @@ class RawRecordTest {
     }
 
     @Test
-    void anExistingRecordIsReplacedWhateverItsCookie() throws IOException {
+    void replacesExistingRecordRegardlessOfCookie() throws IOException {
         RawRecord record = record(RecordVersion.V3, draft(5, 7, HELLO));
         Volume volume = Volumes.create(targetDisk);
         Volumes.put(volume, 5, 1, HELLO);
@@ -110,7 +110,7 @@ class RawRecordTest {
 
     /** The record is stored under the requested key; with a different key in its header, it would look corrupt. */
     @Test
-    void aRecordUnderAnotherKeyGetsThatKey() throws IOException {
+    void rewritesKeyWhenStoredUnderAnotherKey() throws IOException {
         RawRecord record = record(RecordVersion.V3, draft(5, 7, HELLO));
         Volume volume = Volumes.create(targetDisk);
         assertThat(append(volume, 6, record)).isInstanceOf(AppendResult.Stored.class);
@@ -123,7 +123,7 @@ class RawRecordTest {
     }
 
     @Test
-    void itRepairsADamagedRecord() throws IOException {
+    void repairsCorruptRecord() throws IOException {
         RawRecord record = record(RecordVersion.V3, draft(5, 7, HELLO));
         Volume volume = Volumes.create(targetDisk);
         assertThat(append(volume, 5, record)).isInstanceOf(AppendResult.Stored.class);
@@ -133,15 +133,15 @@ class RawRecordTest {
         for (int at : new int[] {12, 30, 40}) {
             byte[] dat = Volumes.bytes(targetDisk, Volumes.FILES.dat());
             dat[at] ^= 1;
-            MemoryDisk damaged = Volumes.disk();
-            Volumes.write(damaged, Volumes.FILES.dat(), dat);
-            Volumes.write(damaged, Volumes.FILES.idx(), Volumes.bytes(targetDisk, Volumes.FILES.idx()));
-            Volume opened = Volumes.open(damaged);
+            MemoryDisk corrupt = Volumes.disk();
+            Volumes.write(corrupt, Volumes.FILES.dat(), dat);
+            Volumes.write(corrupt, Volumes.FILES.idx(), Volumes.bytes(targetDisk, Volumes.FILES.idx()));
+            Volume opened = Volumes.open(corrupt);
             if (!opened.readOnly().isWritable()) {
                 assertThat(append(opened, 5, record)).as("byte %d", at).isInstanceOf(AppendResult.ReadOnly.class);
                 continue;
             }
-            assertThatThrownBy(() -> Volumes.get(opened, 5)).isInstanceOf(DamagedRecordException.class);
+            assertThatThrownBy(() -> Volumes.get(opened, 5)).isInstanceOf(CorruptRecordException.class);
             assertThat(append(opened, 5, record)).as("byte %d", at).isInstanceOf(AppendResult.Stored.class);
             assertThat(Volumes.get(opened, 5)).hasValue(HELLO);
             repaired++;
@@ -151,7 +151,7 @@ class RawRecordTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRecordWithoutBodyIsAnEmptyFile(RecordVersion version) throws IOException {
+    void recordWithoutBodyIsEmptyFile(RecordVersion version) throws IOException {
         RawRecord record = record(version, draft(5, 7, new byte[0]));
         Volumes.createFiles(targetDisk, version);
         Volume volume = Volumes.open(targetDisk);
@@ -164,22 +164,22 @@ class RawRecordTest {
     }
 
     @Test
-    void incompleteRecordsAreRefused() throws IOException {
+    void rejectsIncompleteRecords() throws IOException {
         RawRecord record = record(RecordVersion.V3, draft(5, 7, HELLO));
         byte[] bytes = new byte[record.bytes().remaining()];
         record.bytes().get(bytes);
         int body = record.bodyBytes();
         assertThatThrownBy(() -> check(bytes, body + 1)).hasMessageContaining("needle_blob at 0");
-        assertThatThrownBy(() -> check(bytes, -1)).isInstanceOf(DamagedRecordException.class);
+        assertThatThrownBy(() -> check(bytes, -1)).isInstanceOf(CorruptRecordException.class);
         assertThatThrownBy(() -> check(new byte[15], body)).hasMessageContaining("too short: got 15 bytes");
         for (int length = 0; length < 16 + body + 12; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> check(cut, body)).as("truncated to %d", length).isInstanceOf(DamagedRecordException.class);
+            assertThatThrownBy(() -> check(cut, body)).as("truncated to %d", length).isInstanceOf(CorruptRecordException.class);
         }
         for (int at = 20; at < 20 + HELLO.length; at++) {
-            byte[] damaged = bytes.clone();
-            damaged[at] ^= 0x10;
-            assertThatThrownBy(() -> check(damaged, body)).as("byte %d", at).hasMessageContaining("checksum");
+            byte[] corrupt = bytes.clone();
+            corrupt[at] ^= 0x10;
+            assertThatThrownBy(() -> check(corrupt, body)).as("byte %d", at).hasMessageContaining("checksum");
         }
         Volumes.createFiles(targetDisk, RecordVersion.V2);
         Volume older = Volumes.open(targetDisk);
@@ -189,12 +189,12 @@ class RawRecordTest {
         assertThat(append(older, 5, record)).isInstanceOf(AppendResult.ReadOnly.class);
     }
 
-    private static void check(byte[] bytes, int bodyBytes) throws DamagedRecordException {
+    private static void check(byte[] bytes, int bodyBytes) throws CorruptRecordException {
         RawRecord.of(ByteBuffer.wrap(bytes), RecordVersion.V3, bodyBytes, Path.of("needle_blob"), 0);
     }
 
     @Test
-    void onlyOffsetsOfRecordsCanBeRead() throws IOException {
+    void readsOnlyAtRecordOffsets() throws IOException {
         Volume volume = Volumes.create(targetDisk);
         Volumes.put(volume, 5, 7, HELLO);
         int body = Volumes.draft(5, 7, HELLO).bodyBytes(RecordVersion.V3);
@@ -208,7 +208,7 @@ class RawRecordTest {
                 {8, Integer.MAX_VALUE}, {deletionAt + 32, 0}};
         for (long[] each : wrong) {
             assertThatThrownBy(() -> volume.records().recordAt(each[0], (int) each[1])).as("%d, %d", each[0], each[1])
-                    .isInstanceOf(DamagedRecordException.class);
+                    .isInstanceOf(CorruptRecordException.class);
         }
     }
 }

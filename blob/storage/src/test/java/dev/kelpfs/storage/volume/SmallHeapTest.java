@@ -30,8 +30,8 @@ class SmallHeapTest {
     private Path directory;
 
     /** Opens the volume in a directory and exits with an error if it is not intact. */
-    static final class Opening {
-        private Opening() {}
+    static final class OpenVolumeMain {
+        private OpenVolumeMain() {}
 
         public static void main(String[] args) throws IOException {
             Volume volume = Volumes.open(RealDisk.create(), files(Path.of(args[0])));
@@ -46,7 +46,7 @@ class SmallHeapTest {
     }
 
     @Test
-    void anIndexWithAHoleIsMadeAnew() throws Exception {
+    void rebuildsIndexWithHole() throws Exception {
         open(rows -> rows.putLong(DELETIONS / 2 * IndexRow.BYTES, 0).putLong(DELETIONS / 2 * IndexRow.BYTES + Long.BYTES, 0));
     }
 
@@ -55,11 +55,11 @@ class SmallHeapTest {
         open(rows -> rows.limit(IndexRow.BYTES));
     }
 
-    private interface Damage {
-        void on(ByteBuffer rows);
+    private interface IndexCorruption {
+        void apply(ByteBuffer rows);
     }
 
-    private void open(Damage damage) throws Exception {
+    private void open(IndexCorruption corruption) throws Exception {
         Disk disk = RealDisk.create();
         VolumeFiles files = files(directory);
         VolumeOpener.create(Volumes.context(disk), files, ReplicaPlacement.SINGLE, Ttl.NONE, 0).unmount(false);
@@ -73,11 +73,11 @@ class SmallHeapTest {
                 records.put(encoder.encodeMarker(i, RecordEncoder.MARKER_COOKIE, 0, i));
             }
             dat.write(records.flip(), start);
-            damage.on(rows.flip());
+            corruption.apply(rows.flip());
             idx.write(rows, 0);
         }
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP, "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"), Opening.class.getName(),
+                "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"), OpenVolumeMain.class.getName(),
                 directory.toString()).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();

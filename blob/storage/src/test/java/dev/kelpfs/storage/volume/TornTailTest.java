@@ -61,7 +61,7 @@ class TornTailTest {
 
     @ParameterizedTest
     @EnumSource
-    void recordsAfterATornOneAreKeptIfItsLengthIsKnown(RecordVersion version) throws IOException {
+    void keepsRecordsAfterTornRecordOfKnownLength(RecordVersion version) throws IOException {
         write(version, new byte[500]);
         dat[second + 100] ^= 1;
         Volume volume = openWithRows(0);
@@ -71,10 +71,10 @@ class TornTailTest {
         assertThat(Volumes.get(volume, 3)).hasValue(LAST);
         volume.unmount(true);
         assertThat(Volumes.bytes(disk, FILES.dat())).isEqualTo(dat);
-        theHoleIsGoneAfterAVacuum();
+        assertVacuumRemovesHole();
     }
 
-    private void theHoleIsGoneAfterAVacuum() throws IOException {
+    private void assertVacuumRemovesHole() throws IOException {
         Vacuum vacuum = new Vacuum(() -> 0, _ -> {});
         Volume volume = Volumes.open(disk);
         assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
@@ -88,7 +88,7 @@ class TornTailTest {
 
     @ParameterizedTest
     @EnumSource
-    void recordsAfterATornOneAreKeptIfTheyHaveRows(RecordVersion version) throws IOException {
+    void keepsIndexedRecordsAfterTornRecord(RecordVersion version) throws IOException {
         write(version, new byte[500]);
         Arrays.fill(dat, second, second + 64, (byte) 0);
         Volume volume = openWithRows(0, 2);
@@ -97,7 +97,7 @@ class TornTailTest {
         assertThat(Volumes.get(volume, 3)).hasValue(LAST);
         volume.unmount(true);
         assertThat(Volumes.bytes(disk, FILES.dat())).isEqualTo(dat);
-        theHoleIsGoneAfterAVacuum();
+        assertVacuumRemovesHole();
     }
 
     /**
@@ -106,7 +106,7 @@ class TornTailTest {
      */
     @ParameterizedTest
     @EnumSource
-    void otherRecordsAfterATornOneAreRemovedAndSaved(RecordVersion version) throws IOException {
+    void truncatesAndSavesOtherRecordsAfterTornRecord(RecordVersion version) throws IOException {
         write(version, new byte[100]);
         byte[] forged = Arrays.copyOfRange(dat, third, dat.length);
         ByteBuffer.wrap(forged).putLong(4, 1);
@@ -128,7 +128,7 @@ class TornTailTest {
             assertThat(Volumes.get(volume, 3)).isEmpty();
             volume.unmount(true);
             assertThat(Volumes.bytes(forgedRecord.disk, FILES.dat())).isEqualTo(Arrays.copyOf(torn, forgedRecord.second));
-            assertThat(Volumes.bytes(forgedRecord.disk, FILES.cutTail(forgedRecord.second)))
+            assertThat(Volumes.bytes(forgedRecord.disk, FILES.truncatedTail(forgedRecord.second)))
                     .isEqualTo(Arrays.copyOfRange(torn, forgedRecord.second, torn.length));
         }
     }
@@ -137,7 +137,7 @@ class TornTailTest {
      * Without its mark, an empty file looks like a delete, and a power loss can destroy a new volume's entire index.
      */
     @Test
-    void anEmptyUploadWithoutItsMarkRemovesNothingThatWasStoredBefore() throws IOException {
+    void unmarkedEmptyUploadDoesNotDeleteEarlierContent() throws IOException {
         Volumes.createFiles(disk, RecordVersion.V3);
         Volume volume = Volumes.open(disk);
         Volumes.put(volume, 1, 1, FIRST);
@@ -149,7 +149,7 @@ class TornTailTest {
     }
 
     @Test
-    void aRemovedTailIsNeverLostByAPowerLoss() throws IOException {
+    void removedTailSurvivesPowerLoss() throws IOException {
         write(RecordVersion.V3, new byte[100]);
         Arrays.fill(dat, second, second + 40, (byte) 0);
         byte[] tail = Arrays.copyOfRange(dat, second, dat.length);
@@ -164,7 +164,7 @@ class TornTailTest {
             PowerLossEnumerator losses = new PowerLossEnumerator();
             do {
                 MemoryDisk left = repairing.afterPowerLoss(losses);
-                boolean cut = left.exists(FILES.cutTail(second)) && Arrays.equals(Volumes.bytes(left, FILES.cutTail(second)), tail);
+                boolean cut = left.exists(FILES.truncatedTail(second)) && Arrays.equals(Volumes.bytes(left, FILES.truncatedTail(second)), tail);
                 assertThat(cut || Arrays.equals(Volumes.bytes(left, FILES.dat()), dat)).as("crash in call %d", crash).isTrue();
             } while (losses.next());
             if (!repairing.hasCrashed()) return;
@@ -176,7 +176,7 @@ class TornTailTest {
      * look like a delete marker.
      */
     @Test
-    void invalidRecordsInAGapAreNotUsed() throws IOException {
+    void ignoresInvalidRecordsInGap() throws IOException {
         // A record's data starts at byte 20, so four more bytes reach a boundary.
         ByteBuffer data = ByteBuffer.allocate(300).position(4);
         int claimedBytes = (int) RecordVersion.V3.recordBytes(24);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.files.CodingInfo;
-import dev.kelpfs.storage.files.DamagedVolumeInfoException;
+import dev.kelpfs.storage.files.CorruptVolumeInfoException;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.vacuum.CommitResult;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests volume info files in every format that SeaweedFS releases have written. */
 class VolumeInfoFileTest {
-    private static final VolumeInfo EVERYTHING =
+    private static final VolumeInfo ALL_FIELDS =
             new VolumeInfo(0, 2, "012", 4, 123_456_789_012L, 1_700_000_000L, true, true, null);
 
     private final MemoryDisk disk = Volumes.disk();
@@ -31,22 +31,22 @@ class VolumeInfoFileTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() throws IOException {
-        assertThat(parse(VolumeInfoFile.format(EVERYTHING))).isEqualTo(EVERYTHING);
-        VolumeInfo coded = EVERYTHING.withCoding(new CodingInfo(10, 4, 1_795_390_176_306_807_286L), 3, 882_080, 0);
-        assertThat(parse(VolumeInfoFile.format(coded))).isEqualTo(coded);
+    void roundTrips() throws IOException {
+        assertThat(parse(VolumeInfoFile.format(ALL_FIELDS))).isEqualTo(ALL_FIELDS);
+        VolumeInfo erasureCoded = ALL_FIELDS.withCoding(new CodingInfo(10, 4, 1_795_390_176_306_807_286L), 3, 882_080, 0);
+        assertThat(parse(VolumeInfoFile.format(erasureCoded))).isEqualTo(erasureCoded);
     }
 
     @Test
-    void membersMayBeInCamelOrInSnakeCase() throws IOException {
+    void acceptsCamelCaseAndSnakeCase() throws IOException {
         assertThat(parse("""
                 {"files":[],"version":2,"replication":"012","bytesOffset":4,"datFileSize":"123456789012",
                  "expireAtSec":"1700000000","readOnly":true,"ecShardConfig":null,"readOnlyCanDelete":true}"""))
-                .isEqualTo(EVERYTHING);
+                .isEqualTo(ALL_FIELDS);
         assertThat(parse("""
                 {"version":2,"replication":"012","bytes_offset":4,"dat_file_size":"123456789012",
                  "expire_at_sec":"1700000000","read_only":true,"ec_shard_config":null,"read_only_can_delete":true}"""))
-                .isEqualTo(EVERYTHING);
+                .isEqualTo(ALL_FIELDS);
         assertThat(parse("{\"ec_shard_config\":{\"data_shards\":10,\"parity_shards\":4,\"encode_ts_ns\":\"5\"}}").coding())
                 .isEqualTo(new CodingInfo(10, 4, 5));
         assertThat(parse("{\"ecShardConfig\":{\"dataShards\":10,\"parityShards\":4}}").coding()).isEqualTo(new CodingInfo(10, 4, 0));
@@ -56,21 +56,21 @@ class VolumeInfoFileTest {
     void numbersAndStringsAreConverted() throws IOException {
         assertThat(parse("""
                 {"version":"2","replication":"012","bytesOffset":"4","datFileSize":123456789012,
-                 "expireAtSec":1700000000,"readOnly":true,"readOnlyCanDelete":true}""")).isEqualTo(EVERYTHING);
+                 "expireAtSec":1700000000,"readOnly":true,"readOnlyCanDelete":true}""")).isEqualTo(ALL_FIELDS);
         assertThat(parse("{\"expireAtSec\":\"18446744073709551615\"}").expireAtEpochSeconds()).isEqualTo(-1);
     }
 
     @Test
-    void theOlderSchemaHasOtherNamesForTwoMembers() throws IOException {
+    void acceptsLegacyFieldNames() throws IOException {
         assertThat(parse("""
                 {"files":[],"version":2,"replication":"012","BytesOffset":4,"datFileSize":"123456789012",
-                 "DestroyTime":"1700000000","readOnly":true,"readOnlyCanDelete":true}""")).isEqualTo(EVERYTHING);
+                 "DestroyTime":"1700000000","readOnly":true,"readOnlyCanDelete":true}""")).isEqualTo(ALL_FIELDS);
         assertThat(parse("{\"destroyTime\":1700000000}").expireAtEpochSeconds()).isEqualTo(1_700_000_000L);
         assertThat(parse("{\"destroy_time\":1700000000}").expireAtEpochSeconds()).isEqualTo(1_700_000_000L);
     }
 
     @Test
-    void whiteSpaceMissingNullAndUnknownMembersDoNotMatter() throws IOException {
+    void toleratesWhitespaceAndMissingNullOrUnknownFields() throws IOException {
         assertThat(parse("{}")).isEqualTo(VolumeInfo.NONE);
         assertThat(parse("{\"version\":null,\"replication\":null,\"bytesOffset\":null,\"files\":null,\"readOnly\":null}"))
                 .isEqualTo(VolumeInfo.NONE);
@@ -78,11 +78,11 @@ class VolumeInfoFileTest {
                 \t{ "files" :[ ] ,"new":{"version":9,"readOnly":false,"list":[{"replication":"222"}]}, "version":  2,
                 "replication":\r\n"012","newer":[[{}]],"bytesOffset":4  ,"datFileSize": "123456789012",
                  "expireAtSec":  "1700000000","readOnly"  : true,"ecShardConfig":null,
-                "readOnlyCanDelete":true }\n""")).isEqualTo(EVERYTHING);
+                "readOnlyCanDelete":true }\n""")).isEqualTo(ALL_FIELDS);
     }
 
     @Test
-    void remoteFilesAreCountedWhateverTheyHold() throws IOException {
+    void countsRemoteFilesRegardlessOfContent() throws IOException {
         VolumeInfo info = parse("""
                 {"files":[{"backendType":"s3","backendId":"default","key":"k","offset":"0","fileSize":"8",
                  "modifiedTime":"1700000000","extension":".dat"},{"backend_type":"s3","parts":[1,[2]]}],"version":3}""");
@@ -93,12 +93,12 @@ class VolumeInfoFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "[]", "3", "{", "{\"version\":3", "{\"version\":three}", "{\"version\":\"three\"}",
         "{\"datFileSize\":1.5}", "{\"expireAtSec\":\"-1\"}", "\u0000\u0000\u0000\u0000"})
-    void whatIsNoInfoIsDamageThatNamesTheFile(String text) {
-        assertThatThrownBy(() -> parse(text)).isInstanceOf(DamagedVolumeInfoException.class).hasMessageContaining("/data/7.vif");
+    void reportsInvalidContentWithFileName(String text) {
+        assertThatThrownBy(() -> parse(text)).isInstanceOf(CorruptVolumeInfoException.class).hasMessageContaining("/data/7.vif");
     }
 
     @Test
-    void anEmptyFileCountsAsAbsentAndIsWrittenAgain() throws IOException {
+    void treatsEmptyFileAsAbsentAndRewritesIt() throws IOException {
         Volumes.create(disk).unmount(true);
         byte[] vif = Volumes.bytes(disk, Volumes.FILES.vif());
         for (boolean empty : new boolean[] {true, false}) {
@@ -113,7 +113,7 @@ class VolumeInfoFileTest {
     }
 
     @Test
-    void theReplicationOverridesTheSuperblockAndAVacuumCopiesIt() throws IOException {
+    void replicationOverridesSuperblockAndIsCopiedByVacuum() throws IOException {
         Volume volume = Volumes.create(disk);
         Volumes.put(volume, 1, 1, new byte[] {1});
         volume.unmount(true);
@@ -131,12 +131,12 @@ class VolumeInfoFileTest {
     }
 
     @Test
-    void anInvalidReplicationMakesTheVolumeReadOnly() throws IOException {
+    void invalidReplicationMakesVolumeReadOnly() throws IOException {
         Volumes.create(disk).unmount(true);
         Volumes.write(disk, Volumes.FILES.vif(), "{\"replication\":\"0x1\"}".getBytes(StandardCharsets.UTF_8));
         Volume volume = Volumes.open(disk);
         assertThat(volume.placement()).isEqualTo(ReplicaPlacement.SINGLE);
-        assertThat(volume.readOnly().writeRefusal().orElseThrow()).contains("/data/7.vif", "0x1");
+        assertThat(volume.readOnly().writeRejection().orElseThrow()).contains("/data/7.vif", "0x1");
         volume.unmount(true);
     }
 }

@@ -18,8 +18,8 @@ import dev.kelpfs.disk.faulty.DiskCall;
 import dev.kelpfs.disk.faulty.Fault;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.RefusedVolumeException;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.files.VolumeRejectedException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.NeedleRecord;
@@ -41,7 +41,7 @@ class VolumeTest {
     private final MemoryDisk disk = Volumes.disk();
 
     @Test
-    void newVolumesHaveTheDocumentedFormat() throws Exception {
+    void newVolumeMatchesDocumentedFormat() throws Exception {
         VolumeOpener.create(Volumes.context(disk), Volumes.FILES, ReplicaPlacement.parse("001"), Ttl.parse("15d"), 0);
         assertThat(HexFormat.of().formatHex(Volumes.bytes(disk, Volumes.FILES.dat()))).isEqualTo("03010f0300000000");
         assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEmpty();
@@ -144,7 +144,7 @@ class VolumeTest {
     }
 
     @Test
-    void theTtlOfTheVolumeIsInheritedAndEverythingIsWritten() throws Exception {
+    void inheritsVolumeTtlAndSkipsDeduplication() throws Exception {
         Volume volume = VolumeOpener.create(
                 Volumes.context(disk), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.parse("3m"), 0);
         put(volume, 1, 9, HELLO);
@@ -157,23 +157,23 @@ class VolumeTest {
     }
 
     @Test
-    void reopeningFindsEverythingAndCountsTheSame() throws Exception {
+    void reopenPreservesNeedlesAndStats() throws Exception {
         Volume volume = Volumes.create(disk);
         for (int i = 1; i <= 100; i++) put(volume, i, i, new byte[i]);
         for (int i = 1; i <= 100; i += 3) delete(volume, i, i);
-        VolumeNumbers before = volume.numbers();
+        VolumeStats before = volume.numbers();
         volume.unmount(true);
         assertThat(put(volume, 1, 1, HELLO)).isInstanceOf(AppendResult.Unmounted.class);
         assertThat(volume.find(key(2))).isInstanceOf(FindResult.Unmounted.class);
 
-        Volume again = Volumes.open(disk);
-        assertThat(again.numbers()).isEqualTo(before);
-        assertThat(again.numbers().maxKey()).isEqualTo(100);
-        for (int i = 1; i <= 100; i++) assertThat(get(again, i).isPresent()).isEqualTo(i % 3 != 1);
+        Volume reloaded = Volumes.open(disk);
+        assertThat(reloaded.numbers()).isEqualTo(before);
+        assertThat(reloaded.numbers().maxKey()).isEqualTo(100);
+        for (int i = 1; i <= 100; i++) assertThat(get(reloaded, i).isPresent()).isEqualTo(i % 3 != 1);
     }
 
     @Test
-    void appendTimesIncreaseWhateverTheClockDoes() throws Exception {
+    void appendTimestampsAreMonotonic() throws Exception {
         Volume volume = Volumes.create(disk);
         long last = 0;
         for (int i = 1; i < 5; i++) {
@@ -184,8 +184,8 @@ class VolumeTest {
         volume.unmount(true);
         VolumeContext past = new VolumeContext(disk, InstantSource.fixed(Volumes.NOW.minusSeconds(999)), Runnable::run,
                 new SplittableRandom(2));
-        Volume again = VolumeOpener.open(past, Volumes.FILES).orElseThrow();
-        assertThat(((AppendResult.Stored) put(again, 9, 1, HELLO)).appendEpochNanos()).isEqualTo(last + 1);
+        Volume reloaded = VolumeOpener.open(past, Volumes.FILES).orElseThrow();
+        assertThat(((AppendResult.Stored) put(reloaded, 9, 1, HELLO)).appendEpochNanos()).isEqualTo(last + 1);
     }
 
     @Test
@@ -210,24 +210,24 @@ class VolumeTest {
     }
 
     @Test
-    void readOnlyMarksSurviveARestartOnRequest() throws Exception {
+    void persistedReadOnlyFlagSurvivesRestart() throws Exception {
         Volume volume = Volumes.create(disk);
         put(volume, 1, 1, HELLO);
         volume.markReadOnly(true, true);
         assertThat(put(volume, 2, 1, HELLO)).isInstanceOf(AppendResult.ReadOnly.class);
         volume.unmount(true);
-        Volume again = Volumes.open(disk);
-        assertThat(put(again, 2, 1, HELLO)).isInstanceOf(AppendResult.ReadOnly.class);
-        assertThat(delete(again, 1, 1)).isInstanceOf(DeleteResult.Deleted.class);
-        again.markReadOnly(false, false);
-        assertThat(delete(again, 1, 1)).isInstanceOf(DeleteResult.ReadOnly.class);
-        assertThat(again.markWritable().isWritable()).isTrue();
-        again.unmount(true);
+        Volume reloaded = Volumes.open(disk);
+        assertThat(put(reloaded, 2, 1, HELLO)).isInstanceOf(AppendResult.ReadOnly.class);
+        assertThat(delete(reloaded, 1, 1)).isInstanceOf(DeleteResult.Deleted.class);
+        reloaded.markReadOnly(false, false);
+        assertThat(delete(reloaded, 1, 1)).isInstanceOf(DeleteResult.ReadOnly.class);
+        assertThat(reloaded.markWritable().isWritable()).isTrue();
+        reloaded.unmount(true);
         assertThat(put(Volumes.open(disk), 2, 1, HELLO)).isInstanceOf(AppendResult.Stored.class);
     }
 
     @Test
-    void aWriteToAFullDiskFailsAndLeavesNothing() throws Exception {
+    void rollsBackWriteOnFullDisk() throws Exception {
         MemoryDisk small = new MemoryDisk(InstantSource.fixed(Volumes.NOW), 2_000);
         small.createDirectories(Volumes.DATA);
         Volume volume = Volumes.create(small);
@@ -238,15 +238,15 @@ class VolumeTest {
         assertThat(small.size(Volumes.FILES.dat())).isEqualTo(bytes);
         assertThat(put(volume, 3, 1, HELLO)).isInstanceOf(AppendResult.Stored.class);
         volume.unmount(true);
-        Volume again = Volumes.open(small);
-        assertThat(again.readOnly().isWritable()).isTrue();
-        assertThat(get(again, 1)).hasValue(HELLO);
-        assertThat(get(again, 2)).isEmpty();
-        assertThat(get(again, 3)).hasValue(HELLO);
+        Volume reloaded = Volumes.open(small);
+        assertThat(reloaded.readOnly().isWritable()).isTrue();
+        assertThat(get(reloaded, 1)).hasValue(HELLO);
+        assertThat(get(reloaded, 2)).isEmpty();
+        assertThat(get(reloaded, 3)).hasValue(HELLO);
     }
 
     @Test
-    void aFailedAppendRemovesOnlyItsOwnBytes() throws Exception {
+    void failedAppendTruncatesOnlyItsOwnBytes() throws Exception {
         AtomicInteger failing = new AtomicInteger(-1);
         FaultyDisk faulty = new FaultyDisk(disk, call -> call.kind() == DiskCall.Kind.WRITE && call.number() == failing.get()
                 ? new Fault.Fail(new IOException("planned"), (int) call.bytes() / 2) : Fault.NONE);
@@ -260,14 +260,14 @@ class VolumeTest {
             assertThat(faulty.size(Volumes.FILES.idx())).isEqualTo(volume.numbers().idxBytes());
         }
         put(volume, 3, 1, WORLD);
-        Volume again = Volumes.open(faulty.afterProcessDeath());
-        assertThat(get(again, 1)).hasValue(HELLO);
-        assertThat(get(again, 2)).isEmpty();
-        assertThat(get(again, 3)).hasValue(WORLD);
+        Volume reloaded = Volumes.open(faulty.afterProcessDeath());
+        assertThat(get(reloaded, 1)).hasValue(HELLO);
+        assertThat(get(reloaded, 2)).isEmpty();
+        assertThat(get(reloaded, 3)).hasValue(WORLD);
     }
 
     @Test
-    void aTailThatCannotBeRemovedMakesTheVolumeReadOnly() throws Exception {
+    void failedTruncationMakesVolumeReadOnly() throws Exception {
         AtomicInteger failFrom = new AtomicInteger(Integer.MAX_VALUE);
         FaultyDisk faulty = new FaultyDisk(disk, call -> call.number() >= failFrom.get()
                 ? new Fault.Fail(new IOException("planned"), (int) call.bytes() / 2) : Fault.NONE);
@@ -281,15 +281,15 @@ class VolumeTest {
         assertThat(get(volume, 1)).hasValue(HELLO);
 
         MemoryDisk reopened = faulty.afterProcessDeath();
-        Volume again = Volumes.open(reopened);
-        assertThat(again.readOnly().isWritable()).isTrue();
-        assertThat(get(again, 1)).hasValue(HELLO);
+        Volume reloaded = Volumes.open(reopened);
+        assertThat(reloaded.readOnly().isWritable()).isTrue();
+        assertThat(get(reloaded, 1)).hasValue(HELLO);
         assertThat(reopened.list(Volumes.DATA)).anyMatch(name -> name.startsWith("7.torn-"));
     }
 
     @Test
     @Timeout(60)
-    void aFailedAppendLeavesNothingAndBlocksNoOthers() throws Exception {
+    void failedAppendDoesNotBlockLaterWrites() throws Exception {
         boolean[] breaks = {false};
         FaultyDisk faulty = new FaultyDisk(disk, call -> {
             if (breaks[0] && call.kind() == DiskCall.Kind.WRITE && call.path().toString().endsWith(".idx")) {
@@ -307,14 +307,14 @@ class VolumeTest {
         assertThat(volume.append(draft(4, 1, WORLD), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(get(volume, 2)).isEmpty();
 
-        Volume again = Volumes.open(faulty.afterProcessDeath());
-        assertThat(get(again, 2)).isEmpty();
-        assertThat(get(again, 3)).hasValue(WORLD);
-        assertThat(get(again, 4)).hasValue(WORLD);
+        Volume reloaded = Volumes.open(faulty.afterProcessDeath());
+        assertThat(get(reloaded, 2)).isEmpty();
+        assertThat(get(reloaded, 3)).hasValue(WORLD);
+        assertThat(get(reloaded, 4)).hasValue(WORLD);
     }
 
     @Test
-    void aFailedSyncMakesTheVolumeReadOnlyUntilARestart() throws Exception {
+    void failedSyncMakesVolumeReadOnlyUntilRestart() throws Exception {
         AtomicInteger syncs = new AtomicInteger();
         boolean[] broken = {false};
         FaultyDisk faulty = new FaultyDisk(disk, call -> {
@@ -336,7 +336,7 @@ class VolumeTest {
     }
 
     @Test
-    void threeDeviceErrorsInARowQuarantineTheVolume() throws Exception {
+    void quarantinesAfterThreeConsecutiveDeviceErrors() throws Exception {
         boolean[] broken = {false};
         FaultyDisk faulty = new FaultyDisk(disk, call -> broken[0] && call.kind() == DiskCall.Kind.READ
                 ? new Fault.Fail(new DeviceErrorException(call.path(), "read"), 0) : Fault.NONE);
@@ -356,20 +356,20 @@ class VolumeTest {
     }
 
     @Test
-    void damagedRecordsAreNeverReturned() throws Exception {
+    void neverReturnsCorruptRecords() throws Exception {
         Volume volume = Volumes.create(disk);
         put(volume, 1, 1, HELLO);
         put(volume, 2, 1, WORLD);
         try (DiskFile dat = disk.open(Volumes.FILES.dat(), Open.READ_WRITE)) {
             dat.write(ByteBuffer.wrap(new byte[] {0x55}), 8 + 20);
         }
-        assertThatThrownBy(() -> get(volume, 1)).isInstanceOf(DamagedRecordException.class)
+        assertThatThrownBy(() -> get(volume, 1)).isInstanceOf(CorruptRecordException.class)
                 .hasMessageContaining("7.dat at 8").hasMessageContaining("checksum of key 1");
         assertThat(get(volume, 2)).hasValue(WORLD);
     }
 
     @Test
-    void aFullDiskIsReportedForDeletions() throws Exception {
+    void deleteReportsFullDisk() throws Exception {
         boolean[] full = {false};
         FaultyDisk faulty = new FaultyDisk(disk, call -> full[0] && call.kind() == DiskCall.Kind.WRITE
                 ? new Fault.Fail(new DiskFullException(call.path()), 0) : Fault.NONE);
@@ -381,12 +381,12 @@ class VolumeTest {
     }
 
     @Test
-    void otherKindsOfVolumesAreRefusedByName() throws Exception {
+    void rejectsUnsupportedVolumeFormats() throws Exception {
         Volumes.create(disk).unmount(true);
         byte[] vif = Volumes.bytes(disk, Volumes.FILES.vif());
         String text = new String(vif, StandardCharsets.UTF_8);
-        refused(text.replace("\"files\": []", "\"files\": [{\"backendType\":\"s3\"}]"), "remote tier");
-        refused(text.replace("\"bytesOffset\": 4", "\"bytesOffset\": 5"), "uses 5-byte offsets");
+        assertRejected(text.replace("\"files\": []", "\"files\": [{\"backendType\":\"s3\"}]"), "remote tier");
+        assertRejected(text.replace("\"bytesOffset\": 4", "\"bytesOffset\": 5"), "uses 5-byte offsets");
         // A volume can share a directory with its shards, and then the info file describes both. Without a data file,
         // it describes only the shards.
         Volumes.write(disk, Volumes.FILES.vif(), text.replace("\"ecShardConfig\": null", "\"ecShardConfig\": {\"dataShards\": 10}")
@@ -394,11 +394,11 @@ class VolumeTest {
         Volumes.write(disk, Volumes.DATA.resolve("7.ecx"), new byte[16]);
         Volumes.open(disk).unmount(true);
         disk.delete(Volumes.FILES.dat());
-        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(RefusedVolumeException.class).hasMessageContaining("erasure-coded");
+        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class).hasMessageContaining("erasure-coded");
     }
 
-    private void refused(String vif, String why) throws IOException {
+    private void assertRejected(String vif, String reason) throws IOException {
         Volumes.write(disk, Volumes.FILES.vif(), vif.getBytes(StandardCharsets.UTF_8));
-        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(RefusedVolumeException.class).hasMessageContaining(why);
+        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class).hasMessageContaining(reason);
     }
 }

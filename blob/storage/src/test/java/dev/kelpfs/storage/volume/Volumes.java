@@ -14,7 +14,7 @@ import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.files.VolumeName;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleRecord;
 import dev.kelpfs.storage.needle.RawRecord;
@@ -100,7 +100,7 @@ final class Volumes {
     }
 
     /** Returns the record that another replica would store for this draft. */
-    static RawRecord raw(RecordVersion version, NeedleDraft draft) throws DamagedRecordException {
+    static RawRecord raw(RecordVersion version, NeedleDraft draft) throws CorruptRecordException {
         ByteBuffer bytes = ByteBuffer.allocate((int) version.recordBytes(draft.bodyBytes(version)));
         for (ByteBuffer piece : new RecordEncoder(version).encode(draft, draft.cookie(), 1)) bytes.put(piece);
         return RawRecord.of(bytes.flip(), version, draft.bodyBytes(version), Path.of("copy"), 0);

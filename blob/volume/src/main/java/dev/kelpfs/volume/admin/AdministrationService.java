@@ -17,7 +17,7 @@ import dev.kelpfs.storage.NewVolume;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.volume.ReadOnlyState;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.wire.volume.AllocateVolumeRequest;
 import dev.kelpfs.wire.volume.AllocateVolumeResponse;
@@ -115,8 +115,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             switch (store.allocate(wanted)) {
                 case AllocateResult.Allocated _ -> heartbeat.volumesChanged();
                 case AllocateResult.AlreadyMounted _ -> throw failed("volume id " + wanted.id() + " already exists");
-                case AllocateResult.Taken(var reason) -> throw failed("volume id " + wanted.id() + " is in use: " + reason);
-                case AllocateResult.NoRoom(var detail) -> throw failed("no space for volume " + wanted.id() + ": " + detail);
+                case AllocateResult.Conflict(var reason) -> throw failed("volume id " + wanted.id() + " is in use: " + reason);
+                case AllocateResult.NoSpace(var detail) -> throw failed("no space for volume " + wanted.id() + ": " + detail);
             }
             return AllocateVolumeResponse.getDefaultInstance();
         });
@@ -138,8 +138,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
                     Ttl.parse(request.getTtl()),
                     new DiskType(request.getDiskType()),
                     Math.max(0, request.getPreallocate()));
-        } catch (IllegalArgumentException wrong) {
-            throw failed(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw failed(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -150,11 +150,11 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             switch (store.mount(id)) {
                 case MountResult.Mounted _, MountResult.AlreadyMounted _ -> {
                     // The volume may have been moved or copied to another server in the meantime.
-                    locations.forget(id);
+                    locations.invalidate(id);
                     heartbeat.volumesChanged();
                 }
                 case MountResult.NotFound _ -> throw volumeNotFound("volume " + id + " not found on disk");
-                case MountResult.Refused(var reason) -> throw failed("cannot mount volume " + id + ": " + reason);
+                case MountResult.Rejected(var reason) -> throw failed("cannot mount volume " + id + ": " + reason);
             }
             return VolumeMountResponse.getDefaultInstance();
         });
@@ -196,8 +196,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             try {
                 LOG.info("deleted collection \"{}\": volumes {}", request.getCollection(),
                         store.deleteCollection(new CollectionName(request.getCollection())));
-            } catch (IllegalArgumentException noName) {
-                throw failed(String.valueOf(noName.getMessage()));
+            } catch (IllegalArgumentException invalidName) {
+                throw failed(String.valueOf(invalidName.getMessage()));
             } finally {
                 heartbeat.volumesChanged();
             }
@@ -209,7 +209,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            state.refuseChanges();
+            state.checkNotInMaintenance();
             readOnlyMarks.set(volume, request.getCanDelete(), request.getPersist());
             return VolumeMarkReadonlyResponse.getDefaultInstance();
         });
@@ -219,12 +219,12 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void volumeMarkWritable(VolumeMarkWritableRequest request, StreamObserver<VolumeMarkWritableResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            state.refuseChanges();
+            state.checkNotInMaintenance();
             // A replica may have been added while the volume was read-only.
-            locations.forget(volume.id());
-            ReadOnlyState left = volume.markWritable();
+            locations.invalidate(volume.id());
+            ReadOnlyState remaining = volume.markWritable();
             heartbeat.volumesChanged();
-            if (!left.isWritable()) throw failed("volume remains read-only: " + left.writeRefusal().orElse(""));
+            if (!remaining.isWritable()) throw failed("volume remains read-only: " + remaining.writeRejection().orElse(""));
             marks.notifyMaster(volume.id(), false);
             return VolumeMarkWritableResponse.getDefaultInstance();
         });
@@ -283,7 +283,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void scrubVolume(ScrubVolumeRequest request, StreamObserver<ScrubVolumeResponse> out) {
         ServerCallStreamObserver<ScrubVolumeResponse> call = (ServerCallStreamObserver<ScrubVolumeResponse>) out;
         respond(out, () -> {
-            if (request.getMarkBrokenVolumesReadonly()) state.refuseChanges();
+            if (request.getMarkBrokenVolumesReadonly()) state.checkNotInMaintenance();
             return scrubs.scrub(request, call::isCancelled);
         });
     }
@@ -292,7 +292,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void volumeStatus(VolumeStatusRequest request, StreamObserver<VolumeStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            VolumeNumbers numbers = volume.numbers();
+            VolumeStats numbers = volume.numbers();
             return VolumeStatusResponse.newBuilder()
                     .setIsReadOnly(!volume.readOnly().isWritable())
                     .setVolumeSize(numbers.datBytes())

@@ -10,8 +10,8 @@ import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.volume.ec.CodedVolume;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolume;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.wire.volume.BatchDeleteRequest;
 import dev.kelpfs.wire.volume.BatchDeleteResponse;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * <p>Source: docs/protocol/volume-server.md, Batch deletes.
  */
-public record BatchDeletes(Store store, CodedVolumes coded) {
+public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
     private static final VolumeId NO_VOLUME = new VolumeId(0);
 
     /**
@@ -37,13 +37,13 @@ public record BatchDeletes(Store store, CodedVolumes coded) {
     }
 
     BatchDeleteResponse delete(BatchDeleteRequest request) {
-        BatchDeleteResponse.Builder answer = BatchDeleteResponse.newBuilder();
+        BatchDeleteResponse.Builder response = BatchDeleteResponse.newBuilder();
         for (String text : request.getFileIdsList()) {
             Outcome outcome = delete(text, !request.getSkipCookieCheck());
-            answer.addResults(dev.kelpfs.wire.volume.DeleteResult.newBuilder()
+            response.addResults(dev.kelpfs.wire.volume.DeleteResult.newBuilder()
                     .setFileId(text).setStatus(outcome.status).setError(outcome.error).setSize(outcome.bodyBytes));
         }
-        return answer.build();
+        return response.build();
     }
 
     private Outcome delete(String text, boolean checkCookie) {
@@ -56,7 +56,7 @@ public record BatchDeletes(Store store, CodedVolumes coded) {
             return Outcome.failed(400, String.valueOf(noFileId.getMessage()));
         }
         Optional<Volume> volume = store.volume(id.volume());
-        Optional<CodedVolume> shards = volume.isPresent() ? Optional.empty() : coded.volume(id.volume());
+        Optional<ErasureCodedVolume> shards = volume.isPresent() ? Optional.empty() : ecVolumes.volume(id.volume());
         if (volume.isEmpty() && shards.isEmpty()) {
             return Outcome.failed(checkCookie ? 404 : 500, "volume " + id.volume() + " not found");
         }
@@ -68,10 +68,10 @@ public record BatchDeletes(Store store, CodedVolumes coded) {
         }
     }
 
-    private static Outcome delete(CodedVolume volume, FileId id, boolean checkCookie) throws IOException {
+    private static Outcome delete(ErasureCodedVolume volume, FileId id, boolean checkCookie) throws IOException {
         Optional<FoundNeedle> found = volume.find(id.key());
         if (found.isEmpty()) {
-            volume.repeatDeletion(id.key());
+            volume.resendDeletion(id.key());
             return checkCookie ? Outcome.failed(404, "needle " + id.key() + " not found") : new Outcome(304, "", 0);
         }
         int bytes = found.get().bodyBytes();

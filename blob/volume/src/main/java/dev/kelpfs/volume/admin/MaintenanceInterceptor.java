@@ -16,7 +16,7 @@ public final class MaintenanceInterceptor implements ServerInterceptor {
      * Calls that mark volumes, including scrubs that do so, are not listed: their handlers reject them after checking
      * that the volume exists.
      */
-    private static final Set<String> CHANGES = Set.of(
+    private static final Set<String> MUTATING_METHODS = Set.of(
             "BatchDelete", "VacuumVolumeCompact", "VacuumVolumeCommit", "VacuumVolumeCleanup", "AllocateVolume", "VolumeConsolidateIndex",
             "VolumeDelete", "VolumeConfigure", "VolumeCopy", "VolumeEcShardsGenerate", "VolumeEcShardsRebuild", "VolumeEcShardsCopy",
             "VolumeEcShardsDelete", "VolumeEcShardsToVolume", "VolumeTierMoveDatToRemote", "FetchAndWriteNeedle", "ReceiveFile",
@@ -30,11 +30,11 @@ public final class MaintenanceInterceptor implements ServerInterceptor {
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        if (CHANGES.contains(call.getMethodDescriptor().getBareMethodName())) {
+        if (MUTATING_METHODS.contains(call.getMethodDescriptor().getBareMethodName())) {
             try {
-                state.refuseChanges();
-            } catch (StatusException refusal) {
-                call.close(refusal.getStatus(), new Metadata());
+                state.checkNotInMaintenance();
+            } catch (StatusException rejection) {
+                call.close(rejection.getStatus(), new Metadata());
                 return new ServerCall.Listener<>() { };
             }
         }

@@ -51,7 +51,7 @@ public final class MaintenanceState {
         }
     }
 
-    VolumeServerState now() {
+    VolumeServerState current() {
         return state;
     }
 
@@ -79,7 +79,7 @@ public final class MaintenanceState {
     }
 
     /** Throws if the server is in maintenance mode. Called before modifying volumes. */
-    void refuseChanges() throws StatusException {
+    void checkNotInMaintenance() throws StatusException {
         if (state.getMaintenance()) throw failed("this server is in maintenance mode; disable it with volumeServer.state -maintenanceOff");
     }
 }

@@ -8,7 +8,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.RawRecord;
@@ -39,7 +39,7 @@ import java.time.InstantSource;
  * would consider it corrupt.
  */
 public final class NeedleRpcs {
-    private static final Path SENT = Path.of("needle_blob");
+    private static final Path SOURCE_NAME = Path.of("needle_blob");
     /** The 1 GiB gRPC message limit, minus headroom for the other fields. */
     private static final int MAX_BODY_BYTES = (1 << 30) - (1 << 20);
 
@@ -77,8 +77,8 @@ public final class NeedleRpcs {
         }
         try {
             return volume.records().recordAt(offset, bodyBytes).orElseThrow(() -> notFound(volume.id()));
-        } catch (DamagedRecordException none) {
-            throw failed("read needle blob: " + none.getMessage());
+        } catch (CorruptRecordException corrupt) {
+            throw failed("read needle blob: " + corrupt.getMessage());
         }
     }
 
@@ -89,9 +89,9 @@ public final class NeedleRpcs {
         RawRecord record;
         try {
             record = RawRecord.of(
-                    request.getNeedleBlob().asReadOnlyByteBuffer(), volume.version(), request.getSize(), SENT, 0);
-        } catch (DamagedRecordException none) {
-            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: " + none.getMessage());
+                    request.getNeedleBlob().asReadOnlyByteBuffer(), volume.version(), request.getSize(), SOURCE_NAME, 0);
+        } catch (CorruptRecordException corrupt) {
+            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: " + corrupt.getMessage());
         }
         return switch (volume.append(key, record, Durability.PROCESS_DEATH)) {
             case AppendResult.Stored _, AppendResult.Unchanged _ -> WriteNeedleBlobResponse.getDefaultInstance();

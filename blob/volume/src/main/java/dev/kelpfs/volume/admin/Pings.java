@@ -28,9 +28,9 @@ public record Pings(
     private static final int DEADLINE_SECONDS = 5;
 
     PingResponse ping(PingRequest request) throws StatusException {
-        PingResponse.Builder answer = PingResponse.newBuilder().setStartTimeNs(nanos());
-        if (!request.getTarget().isEmpty()) answer.setRemoteTimeNs(remoteTime(request));
-        return answer.setStopTimeNs(nanos()).build();
+        PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
+        if (!request.getTarget().isEmpty()) response.setRemoteTimeNs(remoteTime(request));
+        return response.setStopTimeNs(nanos()).build();
     }
 
     private long remoteTime(PingRequest request) throws StatusException {

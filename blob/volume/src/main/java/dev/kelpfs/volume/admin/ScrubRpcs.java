@@ -81,7 +81,7 @@ public final class ScrubRpcs {
             Findings findings = new Findings();
             for (Volume volume : volumes) {
                 if (!scrub(volume, depth, () -> cancelled.getAsBoolean() || stopping.getAsBoolean(), findings)) continue;
-                metrics.foundBroken(request.getMode().name());
+                metrics.foundCorrupt(request.getMode().name());
                 if (request.getMarkBrokenVolumesReadonly()) mark(volume, findings);
             }
             metrics.ended(request.getMode().name());
@@ -113,7 +113,7 @@ public final class ScrubRpcs {
         return switch (result) {
             case ScrubResult.Scrubbed scrubbed -> {
                 findings.add(volume, scrubbed);
-                int healed = healing.heal(volume, scrubbed.damagedKeys());
+                int healed = healing.heal(volume, scrubbed.corruptKeys());
                 if (healed > 0) findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
                 yield scrubbed.problems() > 0;
             }

@@ -17,7 +17,7 @@ public record ServerStatus(Store store, MaintenanceState state, String dataCente
                 .setVersion(KelpVersion.full())
                 .setDataCenter(dataCenter)
                 .setRack(rack)
-                .setState(state.now());
+                .setState(state.current());
         for (DirectoryReport directory : store.report().directories()) message.addDiskStatuses(disk(directory));
         return message.build();
     }

@@ -39,13 +39,13 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
 
     @Override
     public void getState(GetStateRequest request, StreamObserver<GetStateResponse> out) {
-        respond(out, () -> GetStateResponse.newBuilder().setState(state.now()).build());
+        respond(out, () -> GetStateResponse.newBuilder().setState(state.current()).build());
     }
 
     @Override
     public void setState(SetStateRequest request, StreamObserver<SetStateResponse> out) {
         respond(out, () -> SetStateResponse.newBuilder()
-                .setState(request.hasState() ? state.change(request.getState()) : state.now()).build());
+                .setState(request.hasState() ? state.change(request.getState()) : state.current()).build());
     }
 
     @Override
@@ -68,12 +68,12 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
         try {
             boolean found = store.configure(id, ReplicaPlacement.parse(request.getReplication()));
             return found ? "" : "volume " + id + " not found on disk; failed to restore mount: nothing to mount";
-        } catch (IllegalArgumentException wrong) {
-            return "replication: " + wrong.getMessage();
+        } catch (IllegalArgumentException invalid) {
+            return "replication: " + invalid.getMessage();
         } catch (IOException failed) {
             return "failed to change the replication of volume " + id + ": " + failed.getMessage();
         } finally {
-            locations.forget(id);
+            locations.invalidate(id);
             updates.volumesChanged();
         }
     }

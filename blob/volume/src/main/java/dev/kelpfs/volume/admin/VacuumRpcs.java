@@ -44,7 +44,7 @@ public final class VacuumRpcs {
     private static final Logger LOG = LoggerFactory.getLogger(VacuumRpcs.class);
     private static final int MAX_CONCURRENT = 8;
     /** Number of source bytes between progress messages. */
-    private static final long REPORT_BYTES = 128L << 20;
+    private static final long PROGRESS_INTERVAL_BYTES = 128L << 20;
 
     private final Store store;
     private final Vacuum vacuum;
@@ -84,7 +84,7 @@ public final class VacuumRpcs {
             throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
         CompactOptions options =
-                CompactOptions.DEFAULT.preallocating(Math.max(0, request.getPreallocate())).atMost(bytesPerSecond);
+                CompactOptions.DEFAULT.preallocating(Math.max(0, request.getPreallocate())).withRateLimit(bytesPerSecond);
         long startNanos = ticker.nanos();
         boolean done = false;
         CompactResult result;
@@ -99,7 +99,7 @@ public final class VacuumRpcs {
                     "compacted volume {} to {} bytes and {} files", volume.id(), datBytes, copied);
             case CompactResult.AlreadyRunning _ ->
                 throw failed("volume " + volume.id() + " is already being vacuumed by another caller; retry when that finishes");
-            case CompactResult.Refused(var reason) -> throw failed("cannot compact volume " + volume.id() + ": " + reason);
+            case CompactResult.Rejected(var reason) -> throw failed("cannot compact volume " + volume.id() + ": " + reason);
             case CompactResult.NoSpace(var detail) -> throw failed("not enough free space: " + detail);
             case CompactResult.Unreadable(long keyBits, var detail) ->
                 throw failed("cannot compact volume " + volume.id() + ": " + detail);
@@ -131,7 +131,7 @@ public final class VacuumRpcs {
                 VacuumVolumeCommitResponse.newBuilder().setIsReadOnly(wasReadOnly).setVolumeSize(datBytes).build();
             case CommitResult.NothingCompacted(var detail) -> throw failed(detail);
             case CommitResult.StillRunning _ -> throw failed("volume " + volume.id() + " is still being compacted; retry later");
-            case CommitResult.Refused(var reason) -> throw failed(reason);
+            case CommitResult.Rejected(var reason) -> throw failed(reason);
             case CommitResult.Outpaced(var detail) -> throw failed(detail);
             case CommitResult.Unreadable(long keyBits, var detail) -> throw failed(detail);
             case CommitResult.NoSpace(var detail) -> throw failed(detail);
@@ -162,7 +162,7 @@ public final class VacuumRpcs {
 
         @Override
         public void processed(long sourceBytes) {
-            if (sourceBytes - reportedBytes <= REPORT_BYTES) return;
+            if (sourceBytes - reportedBytes <= PROGRESS_INTERVAL_BYTES) return;
             reportedBytes = sourceBytes;
             double load = Math.max(0, MACHINE.getSystemLoadAverage()) / MACHINE.getAvailableProcessors();
             progress.accept(VacuumVolumeCompactResponse.newBuilder()

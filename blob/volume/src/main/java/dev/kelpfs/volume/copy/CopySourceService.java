@@ -16,7 +16,7 @@ import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.volume.AppendedRecords;
 import dev.kelpfs.storage.volume.PinnedFiles;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.CopyFileResponse;
@@ -62,7 +62,7 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     public void volumeSyncStatus(VolumeSyncStatusRequest request, StreamObserver<VolumeSyncStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            VolumeNumbers numbers = volume.numbers();
+            VolumeStats numbers = volume.numbers();
             return VolumeSyncStatusResponse.newBuilder()
                     .setVolumeId(volume.id().bits())
                     .setCollection(volume.collection().text())
@@ -81,8 +81,8 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
             // Both lengths must be from the same instant, or the copy could have index rows without records.
-            try (PinnedFiles files = volume.filesInUse().orElseThrow(() -> notFound(volume.id()))) {
-                VolumeNumbers numbers = volume.numbers();
+            try (PinnedFiles files = volume.pinFiles().orElseThrow(() -> notFound(volume.id()))) {
+                VolumeStats numbers = volume.numbers();
                 return ReadVolumeFileStatusResponse.newBuilder()
                         .setVolumeId(volume.id().bits())
                         .setDatFileSize(Math.min(files.found().dat(), files.expected().dat()))
@@ -146,15 +146,15 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
 
     /** Streams the response for one call; throws if the volume cannot be read. */
     @FunctionalInterface
-    private interface Sending {
+    private interface VolumeSender {
         void from(Volume volume) throws StatusException, IOException, InterruptedException;
     }
 
-    private void stream(int volumeId, StreamObserver<?> out, Sending sending) {
+    private void stream(int volumeId, StreamObserver<?> out, VolumeSender sender) {
         try {
             threads.start("kelp-copy-" + new VolumeId(volumeId), () -> complete(out, () -> {
                 Volume volume = mounted(volumeId);
-                sending.from(volume);
+                sender.from(volume);
                 return volume;
             }));
         } catch (StatusException busy) {

@@ -40,13 +40,13 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
      * Number of bytes between progress messages. SeaweedFS sends one every 128 MiB, which is too coarse for a slow
      * copy.
      */
-    private static final long REPORT_BYTES = 8L << 20;
+    private static final long PROGRESS_INTERVAL_BYTES = 8L << 20;
 
     private final Store store;
     private final StagedVolumes staged;
     private final Disk disk;
     private final VolumeCopier copier;
-    private final TailReceiver follower;
+    private final TailReceiver tailReceiver;
     private final Runnable volumesChanged;
     private final ReplicaLocator locations;
     private final long bytesPerSecond;
@@ -66,12 +66,12 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
     }
 
     private CopyTargetService(
-            Store store, StagedVolumes staged, Disk disk, VolumeCopier copier, TailReceiver follower, Runnable volumesChanged,
+            Store store, StagedVolumes staged, Disk disk, VolumeCopier copier, TailReceiver tailReceiver, Runnable volumesChanged,
             ReplicaLocator locations, long bytesPerSecond) {
         this.store = store;
         this.staged = staged;
         this.disk = disk;
-        this.follower = follower;
+        this.tailReceiver = tailReceiver;
         this.copier = copier;
         this.volumesChanged = volumesChanged;
         this.locations = locations;
@@ -83,7 +83,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         StreamingResponse<VolumeCopyResponse> response = new StreamingResponse<>(out);
         VolumeId id = new VolumeId(request.getVolumeId());
         try {
-            VolumeCopier.CopyParameters parameters = wish(request);
+            VolumeCopier.CopyParameters parameters = copyParameters(request);
             threads.start("kelp-copy-in-" + id, () -> complete(out, () -> {
                 try {
                     Volume copy = copier.copy(parameters, new Reporter(response), response::isCancelled);
@@ -91,12 +91,12 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
                     response.send(VolumeCopyResponse.newBuilder().setLastAppendAtNs(copy.records().lastAppendEpochNanos()).build());
                     return copy;
                 } finally {
-                    locations.forget(id);
+                    locations.invalidate(id);
                     volumesChanged.run();
                 }
             }));
-        } catch (StatusException refused) {
-            out.onError(refused);
+        } catch (StatusException rejected) {
+            out.onError(rejected);
         }
     }
 
@@ -108,14 +108,14 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
             ServerAddress source = address(request.getSourceVolumeServer());
             threads.start("kelp-follow-" + id, () -> complete(out, () -> {
                 Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("receiver not found volume " + id));
-                long changes = follower.follow(volume, source, request.getSinceNs(), request.getIdleTimeoutSeconds(),
+                long changes = tailReceiver.follow(volume, source, request.getSinceNs(), request.getIdleTimeoutSeconds(),
                         response::isCancelled);
                 LOG.debug("{} applied {} changes from {}", volume, changes, source);
                 response.send(VolumeTailReceiverResponse.getDefaultInstance());
                 return volume;
             }));
-        } catch (StatusException refused) {
-            out.onError(refused);
+        } catch (StatusException rejected) {
+            out.onError(rejected);
         }
     }
 
@@ -127,19 +127,19 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
     private static ServerAddress address(String text) throws StatusException {
         try {
             return ServerAddress.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw failed(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw failed(String.valueOf(invalid.getMessage()));
         }
     }
 
-    private VolumeCopier.CopyParameters wish(VolumeCopyRequest request) throws StatusException {
+    private VolumeCopier.CopyParameters copyParameters(VolumeCopyRequest request) throws StatusException {
         try {
             Optional<DiskType> type = Optional.of(request.getDiskType()).filter(text -> !text.isEmpty()).map(DiskType::new);
             long limit = request.getIoBytePerSecond() > 0 ? request.getIoBytePerSecond() : bytesPerSecond;
             return new VolumeCopier.CopyParameters(
                     new VolumeId(request.getVolumeId()), address(request.getSourceDataNode()), type, limit);
-        } catch (IllegalArgumentException wrong) {
-            throw failed(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw failed(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -154,7 +154,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
 
         @Override
         public void accept(long bytes) {
-            if (bytes - reportedBytes < REPORT_BYTES) return;
+            if (bytes - reportedBytes < PROGRESS_INTERVAL_BYTES) return;
             reportedBytes = bytes;
             response.offer(VolumeCopyResponse.newBuilder().setProcessedBytes(bytes).build());
         }

@@ -70,11 +70,11 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
             problem = "only one file is allowed per call; send each file in a separate call";
             return;
         }
-        Optional<Path> place = place(info);
-        if (place.isEmpty()) return;
-        path = place.get();
-        disk.delete(staged(place.get()));
-        file = disk.open(staged(place.get()), Open.CREATE_NEW);
+        Optional<Path> destination = destination(info);
+        if (destination.isEmpty()) return;
+        path = destination.get();
+        disk.delete(staged(destination.get()));
+        file = disk.open(staged(destination.get()), Open.CREATE_NEW);
     }
 
     private static Path staged(Path path) {
@@ -82,12 +82,12 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
     }
 
     /** Chooses the destination path, or returns empty if the file is rejected. */
-    private Optional<Path> place(ReceiveFileInfo info) throws IOException {
+    private Optional<Path> destination(ReceiveFileInfo info) throws IOException {
         VolumeName name;
         try {
             name = new VolumeName(new CollectionName(info.getCollection()), new VolumeId(info.getVolumeId()));
-        } catch (IllegalArgumentException wrong) {
-            problem = String.valueOf(wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            problem = String.valueOf(invalid.getMessage());
             return Optional.empty();
         }
         if (!SUFFIX.matcher(info.getExt()).matches()) {
@@ -95,11 +95,11 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
         } else if (info.getIsEcVolume()) {
             if (store.shards().volume(name.id()).isPresent()) problem = "ec volume " + name.id() + " is mounted; unmount it first";
             else if (info.getDiskId() < 0 || info.getDiskId() >= store.shards().disks()) problem = "invalid disk_id " + info.getDiskId();
-            else return Optional.of(store.shards().placeFor(name, diskId(info)).resolve(name + info.getExt()));
+            else return Optional.of(store.shards().directoryFor(name, diskId(info)).resolve(name + info.getExt()));
         } else {
             Optional<Volume> volume = store.volume(name.id());
             if (volume.isEmpty() && !info.getDiskType().isEmpty()) {
-                return Optional.of(staged.place(name, info.getExt(), new DiskType(info.getDiskType()), info.getFileSize()));
+                return Optional.of(staged.stagingPath(name, info.getExt(), new DiskType(info.getDiskType()), info.getFileSize()));
             }
             if (volume.isEmpty()) problem = "not found volume id " + name.id();
             else if (IN_USE.contains(info.getExt())) problem = "volume " + name.id() + " is mounted and its " + info.getExt() + " file is in use";
@@ -147,7 +147,7 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
 
     /** Called when the client disconnects. */
     @Override
-    public void onError(Throwable broken) {
+    public void onError(Throwable error) {
         abort();
     }
 

@@ -9,7 +9,7 @@ import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.throttle.Sleeper;
@@ -19,7 +19,7 @@ import dev.kelpfs.storage.volume.DataHashScan;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.storage.volume.VolumeRecords.IndexState;
 import dev.kelpfs.volume.grpc.CallResponses;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
@@ -46,7 +46,7 @@ import java.util.Optional;
  * <p>Source: docs/protocol/volume-server.md, Copying volumes.
  */
 public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
-    private static final Path SENT = Path.of("record");
+    private static final Path SOURCE_NAME = Path.of("record");
 
     private static final int MAX_CONCURRENT = 16;
     private static final int FILES_PER_MESSAGE = 10_000;
@@ -88,7 +88,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     }
 
     private void complete(Volume volume) throws IOException {
-        for (int tries = 0; tries < 3; tries++) {
+        for (int attempt = 0; attempt < 3; attempt++) {
             if (DataHashScan.complete(volume, rate(() -> { }))) return;
         }
     }
@@ -116,8 +116,8 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
                 response.send(files.build());
                 return volume;
             }));
-        } catch (StatusException refused) {
-            out.onError(refused);
+        } catch (StatusException rejected) {
+            out.onError(rejected);
         }
     }
 
@@ -138,9 +138,9 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             throws IOException, StatusException {
         RawRecord record;
         try {
-            record = RawRecord.of(request.getRecord().asReadOnlyByteBuffer(), volume.version(), request.getBodyBytes(), SENT, 0);
-        } catch (DamagedRecordException none) {
-            throw failed("not a valid record of " + request.getBodyBytes() + " bytes: " + none.getMessage());
+            record = RawRecord.of(request.getRecord().asReadOnlyByteBuffer(), volume.version(), request.getBodyBytes(), SOURCE_NAME, 0);
+        } catch (CorruptRecordException corrupt) {
+            throw failed("not a valid record of " + request.getBodyBytes() + " bytes: " + corrupt.getMessage());
         }
         Optional<AppendResult> result = volume.records().store(key, expected, record);
         if (result.isEmpty() || result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged) {
@@ -163,7 +163,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
 
     private static VolumeDigestMessage message(Volume volume, boolean withGroups) {
         VolumeDigest digest = volume.digest();
-        VolumeNumbers numbers = volume.numbers();
+        VolumeStats numbers = volume.numbers();
         VolumeDigestMessage.Builder message = VolumeDigestMessage.newBuilder()
                 .setVolumeId(volume.id().bits())
                 .setFiles(digest.files())

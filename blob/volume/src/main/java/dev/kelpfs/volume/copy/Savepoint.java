@@ -8,7 +8,7 @@ import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,20 +29,20 @@ final class Savepoint {
     static final String DIRECTORY = ".kelp-savepoint";
 
     /** A copy's state at the savepoint. */
-    private record Past(VolumeName name, long datBytes, long idxBytes) {}
+    private record SavedVolume(VolumeName name, long datBytes, long idxBytes) {}
 
     private final Disk disk;
     private final Store store;
-    private final Path copies;
+    private final Path storeDirectory;
     private final Path directory;
-    private final Map<VolumeId, Past> volumes = new HashMap<>();
+    private final Map<VolumeId, SavedVolume> volumes = new HashMap<>();
     private String label = "";
 
-    private Savepoint(Disk disk, Store store, Path copies) {
+    private Savepoint(Disk disk, Store store, Path storeDirectory) {
         this.disk = disk;
         this.store = store;
-        this.copies = copies;
-        this.directory = copies.resolve(DIRECTORY);
+        this.storeDirectory = storeDirectory;
+        this.directory = storeDirectory.resolve(DIRECTORY);
     }
 
     /**
@@ -50,8 +50,8 @@ final class Savepoint {
      *
      * @param storeDirectory the store's directory
      */
-    static Savepoint open(Disk disk, Store store, Path copies) throws IOException {
-        Savepoint savepoint = new Savepoint(disk, store, copies);
+    static Savepoint open(Disk disk, Store store, Path storeDirectory) throws IOException {
+        Savepoint savepoint = new Savepoint(disk, store, storeDirectory);
         savepoint.read();
         if (savepoint.label.isEmpty()) disk.deleteTree(savepoint.directory);
         else savepoint.finishMoves();
@@ -77,7 +77,7 @@ final class Savepoint {
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split(" ", 3);
             VolumeName name = VolumeName.parse(fields[2]).orElseThrow(() -> new IOException("invalid volume line in " + state() + ": " + line));
-            volumes.put(name.id(), new Past(name, Long.parseLong(fields[0]), Long.parseLong(fields[1])));
+            volumes.put(name.id(), new SavedVolume(name, Long.parseLong(fields[0]), Long.parseLong(fields[1])));
         }
     }
 
@@ -95,8 +95,8 @@ final class Savepoint {
         release();
         StringBuilder text = new StringBuilder(newLabel).append('\n');
         for (Volume volume : store.volumes()) {
-            VolumeNumbers numbers = volume.numbers();
-            Past now = new Past(volume.files().name(), numbers.datBytes(), numbers.idxBytes());
+            VolumeStats numbers = volume.numbers();
+            SavedVolume now = new SavedVolume(volume.files().name(), numbers.datBytes(), numbers.idxBytes());
             volumes.put(volume.id(), now);
             text.append(now.datBytes).append(' ').append(now.idxBytes).append(' ').append(now.name).append('\n');
         }
@@ -127,55 +127,55 @@ final class Savepoint {
      * @return whether the files were moved
      */
     boolean keep(VolumeId id) throws IOException {
-        Past past = volumes.get(id);
-        if (past == null) return false;
-        VolumeFiles kept = kept(past);
-        VolumeFiles files = place(past);
-        if (disk.exists(kept.dat()) || !disk.exists(files.dat())) return false;
+        SavedVolume saved = volumes.get(id);
+        if (saved == null) return false;
+        VolumeFiles savedFiles = savedFiles(saved);
+        VolumeFiles files = liveFiles(saved);
+        if (disk.exists(savedFiles.dat()) || !disk.exists(files.dat())) return false;
         store.unmount(id);
         // The data file is moved in last and moved out first, so its presence implies that all files are here.
-        moveOthers(files, kept);
+        moveAuxiliaryFiles(files, savedFiles);
         syncDirectories();
-        disk.rename(files.dat(), kept.dat());
+        disk.rename(files.dat(), savedFiles.dat());
         syncDirectories();
         return true;
     }
 
     /** Restores the files moved by {@link #keep} and mounts the volume. */
-    void putBack(VolumeId id) throws IOException {
-        Past past = volumes.get(id);
-        if (past == null) throw new IllegalArgumentException("volume " + id + " is not in the savepoint");
+    void restore(VolumeId id) throws IOException {
+        SavedVolume saved = volumes.get(id);
+        if (saved == null) throw new IllegalArgumentException("volume " + id + " is not in the savepoint");
         store.unmount(id);
-        move(kept(past).dat(), place(past).dat());
+        move(savedFiles(saved).dat(), liveFiles(saved).dat());
         syncDirectories();
-        moveOthers(kept(past), place(past));
+        moveAuxiliaryFiles(savedFiles(saved), liveFiles(saved));
         syncDirectories();
         store.mount(id);
     }
 
     /** Recovers from a crash in the middle of {@link #keep} or {@link #restore}. */
     private void finishMoves() throws IOException {
-        for (Past past : volumes.values()) {
-            if (!disk.exists(kept(past).dat()) && others(kept(past)).stream().anyMatch(disk::exists)) putBack(past.name.id());
+        for (SavedVolume saved : volumes.values()) {
+            if (!disk.exists(savedFiles(saved).dat()) && auxiliaryFiles(savedFiles(saved)).stream().anyMatch(disk::exists)) restore(saved.name.id());
         }
     }
 
     /** Rolls back to the savepoint. Volumes added since are left unchanged. */
     void rollBack() throws IOException {
-        for (Past past : volumes.values()) {
-            VolumeFiles files = place(past);
-            VolumeId id = past.name.id();
-            if (disk.exists(kept(past).dat())) {
+        for (SavedVolume saved : volumes.values()) {
+            VolumeFiles files = liveFiles(saved);
+            VolumeId id = saved.name.id();
+            if (disk.exists(savedFiles(saved).dat())) {
                 store.delete(id, false);
                 // Otherwise, after a power loss, a surviving removal marker would cause the restored files to be
                 // deleted.
                 syncDirectories();
-                putBack(id);
+                restore(id);
             }
             store.unmount(id);
-            if (!truncate(files.dat(), past.datBytes)) throw new IOException(files.dat() + " is shorter than it was at the savepoint");
+            if (!truncate(files.dat(), saved.datBytes)) throw new IOException(files.dat() + " is shorter than it was at the savepoint");
             // A crash may have corrupted the index. If it is deleted, the store rebuilds it from the data.
-            if (!truncate(files.idx(), past.idxBytes)) disk.delete(files.idx());
+            if (!truncate(files.idx(), saved.idxBytes)) disk.delete(files.idx());
             store.mount(id);
             if (store.volume(id).isEmpty()) throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
         }
@@ -197,21 +197,21 @@ final class Savepoint {
         }
     }
 
-    private VolumeFiles place(Past past) {
-        return new VolumeFiles(past.name, copies, copies);
+    private VolumeFiles liveFiles(SavedVolume saved) {
+        return new VolumeFiles(saved.name, storeDirectory, storeDirectory);
     }
 
-    private VolumeFiles kept(Past past) {
-        return new VolumeFiles(past.name, directory, directory);
+    private VolumeFiles savedFiles(SavedVolume saved) {
+        return new VolumeFiles(saved.name, directory, directory);
     }
 
     /** Returns all of a volume's files except the data file. */
-    private static List<Path> others(VolumeFiles files) {
+    private static List<Path> auxiliaryFiles(VolumeFiles files) {
         return List.of(files.idx(), files.vif(), files.tombstones());
     }
 
-    private void moveOthers(VolumeFiles from, VolumeFiles to) throws IOException {
-        for (int i = 0; i < others(from).size(); i++) move(others(from).get(i), others(to).get(i));
+    private void moveAuxiliaryFiles(VolumeFiles from, VolumeFiles to) throws IOException {
+        for (int i = 0; i < auxiliaryFiles(from).size(); i++) move(auxiliaryFiles(from).get(i), auxiliaryFiles(to).get(i));
     }
 
     private void move(Path from, Path to) throws IOException {
@@ -220,6 +220,6 @@ final class Savepoint {
 
     private void syncDirectories() throws IOException {
         disk.syncDirectory(directory);
-        disk.syncDirectory(copies);
+        disk.syncDirectory(storeDirectory);
     }
 }

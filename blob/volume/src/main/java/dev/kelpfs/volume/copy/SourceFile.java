@@ -58,8 +58,8 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
     private static VolumeName name(String collection, VolumeId id) throws StatusException {
         try {
             return new VolumeName(new CollectionName(collection), id);
-        } catch (IllegalArgumentException wrong) {
-            throw failed(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw failed(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -70,8 +70,8 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
     private static SourceFile ofMounted(Store store, Disk disk, VolumeId id, CopyFileRequest request)
             throws StatusException, IOException {
         Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
-        PinnedFiles files = volume.filesInUse().orElseThrow(() -> volumeNotFound("not found volume id " + id + ": unmounted concurrently"));
-        boolean given = false;
+        PinnedFiles files = volume.pinFiles().orElseThrow(() -> volumeNotFound("not found volume id " + id + ": unmounted concurrently"));
+        boolean handedOver = false;
         try {
             int wanted = request.getCompactionRevision();
             if (wanted != ANY_REVISION && (wanted & REVISION_MASK) != files.revision()) {
@@ -84,13 +84,13 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
                         volume.numbers().modifiedEpochSeconds(), files));
                 default -> Optional.empty();
             };
-            boolean outdated = request.getExt().equals(Tombstones.SUFFIX)
+            boolean stale = request.getExt().equals(Tombstones.SUFFIX)
                     && Tombstones.read(disk, volume.files(), files.dat(), files.revision()).isEmpty();
-            if (outdated) throw new NoSuchFileException(volume.files().tombstones().toString());
-            given = inUse.isPresent();
-            return given ? inUse.get() : onDisk(disk, volume.files().dataDirectory().resolve(volume.files().name() + request.getExt()));
+            if (stale) throw new NoSuchFileException(volume.files().tombstones().toString());
+            handedOver = inUse.isPresent();
+            return handedOver ? inUse.get() : onDisk(disk, volume.files().dataDirectory().resolve(volume.files().name() + request.getExt()));
         } finally {
-            if (!given) files.close();
+            if (!handedOver) files.close();
         }
     }
 

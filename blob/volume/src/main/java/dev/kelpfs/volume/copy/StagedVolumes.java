@@ -48,7 +48,7 @@ public final class StagedVolumes implements AutoCloseable {
      * @param bytes the file's length
      * @throws IOException if there is not enough space or the volume already has files here
      */
-    synchronized Path place(VolumeName name, String suffix, DiskType type, long bytes) throws IOException {
+    synchronized Path stagingPath(VolumeName name, String suffix, DiskType type, long bytes) throws IOException {
         for (Staged old : List.copyOf(staged.values())) {
             if (ticker.since(old.sinceNanos).compareTo(TIMEOUT) > 0) remove(old.volume);
         }
@@ -59,8 +59,8 @@ public final class StagedVolumes implements AutoCloseable {
             }
             IncomingVolume incoming = switch (store.receive(name, type, bytes)) {
                 case ReceiveResult.Receiving(var volume) -> volume;
-                case ReceiveResult.Taken(var reason) -> throw new IOException(reason);
-                case ReceiveResult.NoRoom(var detail) -> throw new IOException(detail);
+                case ReceiveResult.Conflict(var reason) -> throw new IOException(reason);
+                case ReceiveResult.NoSpace(var detail) -> throw new IOException(detail);
             };
             known = new Staged(incoming, ticker.nanos());
             staged.put(name.id(), known);

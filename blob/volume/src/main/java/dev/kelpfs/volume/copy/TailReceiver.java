@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 
 /** Applies changes from another replica to the local one, in order. */
 record TailReceiver(RpcChannels channels) {
-    private static final Path RECEIVED = Path.of("tail");
+    private static final Path SOURCE_NAME = Path.of("tail");
     /** Maximum valid record size, since body lengths are signed 32-bit numbers. */
     private static final long MAX_RECORD_BYTES = (1L << 31) - 1;
 
@@ -50,7 +50,7 @@ record TailReceiver(RpcChannels channels) {
                 record = start.concat(piece.getNeedleBody());
                 if (!piece.getIsLastChunk()) continue;
                 RecordVersion version = version(piece.getVersion(), volume);
-                new CopiedRecord(record.asReadOnlyByteBuffer(), version, RECEIVED).applyTo(volume);
+                new CopiedRecord(record.asReadOnlyByteBuffer(), version, SOURCE_NAME).applyTo(volume);
                 record = ByteString.EMPTY;
                 changes++;
             }

@@ -29,7 +29,7 @@ final class TailSender {
 
     private final Volume volume;
     private final StreamingResponse<VolumeTailSenderResponse> out;
-    private final Sleeper pause;
+    private final Sleeper sleeper;
     private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
 
     /**
@@ -40,11 +40,11 @@ final class TailSender {
     private int revision = -1;
     private long sinceEpochNanos;
 
-    TailSender(Volume volume, long sinceEpochNanos, StreamingResponse<VolumeTailSenderResponse> out, Sleeper pause) {
+    TailSender(Volume volume, long sinceEpochNanos, StreamingResponse<VolumeTailSenderResponse> out, Sleeper sleeper) {
         this.volume = volume;
         this.sinceEpochNanos = sinceEpochNanos;
         this.out = out;
-        this.pause = pause;
+        this.sleeper = sleeper;
     }
 
     /**
@@ -60,7 +60,7 @@ final class TailSender {
                 continue;
             }
             out.send(VolumeTailSenderResponse.newBuilder().setIsLastChunk(true).setVersion(volume.version().number()).build());
-            pause.nanos(POLL_INTERVAL_NANOS);
+            sleeper.nanos(POLL_INTERVAL_NANOS);
             idleNanos += POLL_INTERVAL_NANOS;
         }
     }

@@ -25,13 +25,13 @@ import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusResponse;
@@ -135,7 +135,7 @@ public final class VolumeBackup implements AutoCloseable {
 
     /** Receives the progress of a copy. */
     @FunctionalInterface
-    public interface Watcher {
+    public interface ProgressListener {
         /**
          * Reports progress.
          *
@@ -150,7 +150,7 @@ public final class VolumeBackup implements AutoCloseable {
      * @param source a server that has the volume
      * @throws IOException if the server rejects a call or does not respond, or on a disk error
      */
-    public Result update(VolumeId id, ServerAddress source, Watcher watcher) throws IOException {
+    public Result update(VolumeId id, ServerAddress source, ProgressListener listener) throws IOException {
         try {
             ReadVolumeFileStatusResponse status = status(source, id);
             Optional<Volume> old = store.volume(id);
@@ -158,20 +158,20 @@ public final class VolumeBackup implements AutoCloseable {
                 long before = old.get().numbers().datBytes();
                 try {
                     long added = status.getDatFileSize() - before;
-                    append(old.get(), status, source, bytes -> watcher.received(bytes, added));
+                    append(old.get(), status, source, bytes -> listener.received(bytes, added));
                     return result(id, false, added);
-                } catch (DamagedRecordException different) {
-                    LOG.info("falling back to a full copy of volume {}: {}", id, different.getMessage());
+                } catch (CorruptRecordException mismatch) {
+                    LOG.info("falling back to a full copy of volume {}: {}", id, mismatch.getMessage());
                 }
             }
             VolumeCopier.CopyParameters parameters = new VolumeCopier.CopyParameters(id, source, Optional.of(DiskType.HDD), 0);
-            replace(id, () -> copier.copy(parameters, bytes -> watcher.received(bytes, status.getDatFileSize()), () -> false));
+            replace(id, () -> copier.copy(parameters, bytes -> listener.received(bytes, status.getDatFileSize()), () -> false));
             return result(id, true, store.volume(id).orElseThrow().numbers().datBytes());
-        } catch (StatusRuntimeException refused) {
-            throw new IOException(source + " failed to send volume " + id + ": " + GrpcStatusText.of(refused.getStatus()), refused);
-        } catch (StatusException refused) {
-            throw new IOException("failed to copy volume " + id + " from " + source + ": " + GrpcStatusText.of(refused.getStatus()),
-                    refused);
+        } catch (StatusRuntimeException failure) {
+            throw new IOException(source + " failed to send volume " + id + ": " + GrpcStatusText.of(failure.getStatus()), failure);
+        } catch (StatusException failure) {
+            throw new IOException("failed to copy volume " + id + " from " + source + ": " + GrpcStatusText.of(failure.getStatus()),
+                    failure);
         }
     }
 
@@ -180,10 +180,10 @@ public final class VolumeBackup implements AutoCloseable {
      *
      * @param source the files to move, which must not be mounted
      */
-    public Result take(VolumeFiles made) throws IOException {
-        VolumeId id = made.name().id();
-        long bytes = disk.size(made.dat());
-        replace(id, () -> install(made, bytes));
+    public Result adopt(VolumeFiles source) throws IOException {
+        VolumeId id = source.name().id();
+        long bytes = disk.size(source.dat());
+        replace(id, () -> install(source, bytes));
         return result(id, true, bytes);
     }
 
@@ -197,20 +197,20 @@ public final class VolumeBackup implements AutoCloseable {
         try {
             work.run();
         } finally {
-            if (isKept && store.volume(id).isEmpty()) savepoint.putBack(id);
+            if (isKept && store.volume(id).isEmpty()) savepoint.restore(id);
         }
     }
 
-    private void install(VolumeFiles made, long bytes) throws IOException {
-        IncomingVolume incoming = switch (store.receive(made.name(), DiskType.HDD, bytes)) {
+    private void install(VolumeFiles source, long bytes) throws IOException {
+        IncomingVolume incoming = switch (store.receive(source.name(), DiskType.HDD, bytes)) {
             case ReceiveResult.Receiving(var volume) -> volume;
-            case ReceiveResult.Taken(var reason) -> throw new IOException(reason);
-            case ReceiveResult.NoRoom(var detail) -> throw new IOException(detail);
+            case ReceiveResult.Conflict(var reason) -> throw new IOException(reason);
+            case ReceiveResult.NoSpace(var detail) -> throw new IOException(detail);
         };
         try (incoming) {
-            disk.rename(made.dat(), incoming.files().dat());
-            disk.rename(made.idx(), incoming.files().idx());
-            disk.rename(made.vif(), incoming.files().vif());
+            disk.rename(source.dat(), incoming.files().dat());
+            disk.rename(source.idx(), incoming.files().idx());
+            disk.rename(source.vif(), incoming.files().vif());
             store.accept(incoming);
         }
     }
@@ -260,9 +260,9 @@ public final class VolumeBackup implements AutoCloseable {
             ReadVolumeFileStatusResponse status = status(server, id);
             boolean isVacuumed = copy.collection().text().equals(status.getCollection())
                     && copy.numbers().revision() < status.getCompactionRevision();
-            return isVacuumed || (isEarlierStateOf(copy, status) && hasSameStart(copy, server, status));
-        } catch (StatusRuntimeException refused) {
-            throw new IOException("failed to get the status of volume " + id + " from " + server + ": " + GrpcStatusText.of(refused.getStatus()), refused);
+            return isVacuumed || (isEarlierStateOf(copy, status) && hasIndexPrefix(copy, server, status));
+        } catch (StatusRuntimeException failure) {
+            throw new IOException("failed to get the status of volume " + id + " from " + server + ": " + GrpcStatusText.of(failure.getStatus()), failure);
         }
     }
 
@@ -270,7 +270,7 @@ public final class VolumeBackup implements AutoCloseable {
      * Returns whether the copy's index is a prefix of the server's. Lengths alone could match a different volume with
      * the same id.
      */
-    private boolean hasSameStart(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status) throws IOException {
+    private boolean hasIndexPrefix(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status) throws IOException {
         long bytes = copy.numbers().idxBytes();
         FileChecksum expected = new FileChecksum();
         try (DiskFile idx = disk.open(copy.files().idx(), Open.READ)) {
@@ -299,7 +299,7 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     private static boolean isEarlierStateOf(Volume old, ReadVolumeFileStatusResponse status) {
-        VolumeNumbers numbers = old.numbers();
+        VolumeStats numbers = old.numbers();
         return old.collection().text().equals(status.getCollection()) && old.version().number() == status.getVersion()
                 && numbers.revision() == status.getCompactionRevision() && numbers.datBytes() <= status.getDatFileSize()
                 && numbers.idxBytes() <= status.getIdxFileSize();
@@ -322,9 +322,9 @@ public final class VolumeBackup implements AutoCloseable {
         if (newBytes == 0 && old.numbers().idxBytes() == status.getIdxFileSize()) return;
         VolumeIncrementalCopyRequest request = VolumeIncrementalCopyRequest.newBuilder()
                 .setVolumeId(old.id().bits()).setSinceNs(old.records().lastAppendEpochNanos()).build();
-        VolumeFiles place = old.files();
+        VolumeFiles location = old.files();
         store.unmount(old.id());
-        try (DiskFile dat = disk.open(place.dat(), Open.READ_WRITE)) {
+        try (DiskFile dat = disk.open(location.dat(), Open.READ_WRITE)) {
             long copied = 0;
             Iterator<VolumeIncrementalCopyResponse> pieces = stub(source).volumeIncrementalCopy(request);
             while (pieces.hasNext()) {
@@ -337,38 +337,38 @@ public final class VolumeBackup implements AutoCloseable {
                 progress.accept(copied);
             }
             dat.sync();
-            if (copied != newBytes) throw different(place, datBytes, "received " + copied + " of " + newBytes + " new bytes");
-            replaceIndex(place, status, source);
+            if (copied != newBytes) throw mismatch(location, datBytes, "received " + copied + " of " + newBytes + " new bytes");
+            replaceIndex(location, status, source);
         } finally {
             mount(old.id());
         }
         verify(old.id(), rows);
     }
 
-    private void replaceIndex(VolumeFiles place, ReadVolumeFileStatusResponse status, ServerAddress source) throws IOException {
+    private void replaceIndex(VolumeFiles location, ReadVolumeFileStatusResponse status, ServerAddress source) throws IOException {
         CopyFileRequest request = CopyFileRequest.newBuilder()
-                .setVolumeId(place.name().id().bits()).setCollection(status.getCollection()).setExt(".idx")
+                .setVolumeId(location.name().id().bits()).setCollection(status.getCollection()).setExt(".idx")
                 .setCompactionRevision(status.getCompactionRevision()).setStopOffset(status.getIdxFileSize()).build();
-        disk.delete(place.stagedIdx());
-        files.fetch(source, request, place.stagedIdx(), files.transfer(0, () -> false, _ -> { }));
-        requireSameStart(place, source);
-        disk.rename(place.stagedIdx(), place.idx());
-        disk.syncDirectory(place.indexDirectory());
+        disk.delete(location.stagedIdx());
+        files.fetch(source, request, location.stagedIdx(), files.transfer(0, () -> false, _ -> { }));
+        requireIndexPrefix(location, source);
+        disk.rename(location.stagedIdx(), location.idx());
+        disk.syncDirectory(location.indexDirectory());
     }
 
     /**
      * Replicas may store concurrent writes in different orders, in which case a copy of one cannot be continued from
      * another.
      */
-    private void requireSameStart(VolumeFiles place, ServerAddress source) throws IOException {
+    private void requireIndexPrefix(VolumeFiles location, ServerAddress source) throws IOException {
         boolean isSame = true;
-        try (DiskFile old = disk.open(place.idx(), Open.READ); DiskFile next = disk.open(place.stagedIdx(), Open.READ)) {
+        try (DiskFile old = disk.open(location.idx(), Open.READ); DiskFile next = disk.open(location.stagedIdx(), Open.READ)) {
             long bytes = old.size();
             for (long at = 0; at < bytes && isSame; at += PIECE_BYTES) isSame = piece(old, at, bytes).equals(piece(next, at, bytes));
         }
         if (isSame) return;
-        disk.delete(place.stagedIdx());
-        throw different(place, 0, source + " stores the files in a different order");
+        disk.delete(location.stagedIdx());
+        throw mismatch(location, 0, source + " stores the files in a different order");
     }
 
     private static ByteBuffer piece(DiskFile file, long offset, long end) throws IOException {
@@ -392,13 +392,13 @@ public final class VolumeBackup implements AutoCloseable {
                 if (!IndexEntry.isLive(entry)) return;
                 RawRecord record = volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry)).orElseThrow();
                 if (record.metadata().key().bits() == keyBits) return;
-                throw different(volume.files(), IndexEntry.offset(entry), "record key does not match the index");
+                throw mismatch(volume.files(), IndexEntry.offset(entry), "record key does not match the index");
             });
         }
     }
 
-    private static DamagedRecordException different(VolumeFiles place, long offset, String problem) {
-        return new DamagedRecordException(place.dat(), offset, problem);
+    private static CorruptRecordException mismatch(VolumeFiles location, long offset, String problem) {
+        return new CorruptRecordException(location.dat(), offset, problem);
     }
 
     @Override

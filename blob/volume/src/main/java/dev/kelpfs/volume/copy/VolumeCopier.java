@@ -45,9 +45,9 @@ import org.slf4j.LoggerFactory;
  */
 final class VolumeCopier {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCopier.class);
-    private static final int STATUS_SECONDS = 60;
+    private static final int STATUS_TIMEOUT_SECONDS = 60;
     /** The copy is retried if the source vacuums the volume during the transfer. */
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final Store store;
     private final RpcChannels channels;
@@ -77,7 +77,7 @@ final class VolumeCopier {
      */
     Volume copy(CopyParameters parameters, LongConsumer progress, BooleanSupplier cancelled) throws StatusException, IOException {
         FileFetcher.Transfer transfer = files.transfer(parameters.bytesPerSecond, cancelled, progress);
-        for (int tries = 1;; tries++) {
+        for (int attempt = 1;; attempt++) {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
                 fetch(parameters, status, incoming, transfer);
@@ -91,11 +91,11 @@ final class VolumeCopier {
                 if (!isFirst || !cancelled.getAsBoolean()) return copy;
                 store.delete(parameters.id, false);
                 throw new WorkCancelledException();
-            } catch (WorkCancelledException gone) {
+            } catch (WorkCancelledException cancellation) {
                 throw Status.CANCELLED.withDescription("copy of volume " + parameters.id + " was cancelled").asException();
-            } catch (IOException broken) {
+            } catch (IOException failure) {
                 boolean vacuumed = status(parameters).getCompactionRevision() != status.getCompactionRevision();
-                if (tries == TRIES || !vacuumed) throw broken;
+                if (attempt == MAX_ATTEMPTS || !vacuumed) throw failure;
             }
             LOG.info("volume {} was vacuumed on {} during the copy; restarting", parameters.id, parameters.source);
         }
@@ -104,10 +104,10 @@ final class VolumeCopier {
     private ReadVolumeFileStatusResponse status(CopyParameters parameters) throws StatusException {
         try {
             return VolumeServerGrpc.newBlockingStub(channels.to(parameters.source))
-                    .withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(parameters.id.bits()).build());
-        } catch (StatusRuntimeException refused) {
-            throw ErrorCode.of(refused).asException(Status.UNKNOWN.withDescription("cannot copy volume " + parameters.id + " from " + parameters.source + ": " + GrpcStatusText.of(refused.getStatus())));
+        } catch (StatusRuntimeException rpcFailure) {
+            throw ErrorCode.of(rpcFailure).asException(Status.UNKNOWN.withDescription("cannot copy volume " + parameters.id + " from " + parameters.source + ": " + GrpcStatusText.of(rpcFailure.getStatus())));
         }
     }
 
@@ -120,13 +120,13 @@ final class VolumeCopier {
         try {
             name = new VolumeName(new CollectionName(status.getCollection()), parameters.id);
             type = parameters.diskType.orElseGet(() -> new DiskType(status.getDiskType()));
-        } catch (IllegalArgumentException wrong) {
-            throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": " + invalid.getMessage());
         }
         return switch (store.receive(name, type, status.getDatFileSize() + status.getIdxFileSize())) {
             case ReceiveResult.Receiving(var incoming) -> incoming;
-            case ReceiveResult.Taken(var reason) -> throw failed(reason);
-            case ReceiveResult.NoRoom(var detail) -> throw failed(detail);
+            case ReceiveResult.Conflict(var reason) -> throw failed(reason);
+            case ReceiveResult.NoSpace(var detail) -> throw failed(detail);
         };
     }
 
@@ -139,14 +139,14 @@ final class VolumeCopier {
                 .setCompactionRevision(status.getCompactionRevision());
         FileFetcher.Fetched dat =
                 fetch(parameters, request.setExt(".dat").setStopOffset(status.getDatFileSize()), incoming.files().dat(), transfer);
-        CopyFileRequest again = request.build();
+        CopyFileRequest datRequest = request.build();
         FileFetcher.Transfer quiet = new FileFetcher.Transfer(transfer.rate(), transfer.cancelled(), bytes -> { });
         FileFetcher.Fetched idx = fetch(
                 parameters, request.setExt(".idx").setStopOffset(status.getIdxFileSize()), incoming.files().idx(), quiet);
         files.fetch(parameters.source, request.setExt(".vif").setStopOffset(Long.MAX_VALUE).setIgnoreSourceFileNotFound(true).build(),
                 incoming.files().vif(), quiet);
         files.fetch(parameters.source, request.setExt(Tombstones.SUFFIX).build(), incoming.files().tombstones(), quiet);
-        if (!dat.compared() || !idx.compared()) verify(incoming, parameters, again, dat, quiet);
+        if (!dat.compared() || !idx.compared()) verify(incoming, parameters, datRequest, dat, quiet);
     }
 
     private FileFetcher.Fetched fetch(CopyParameters parameters, CopyFileRequest.Builder request, Path target,
@@ -166,15 +166,15 @@ final class VolumeCopier {
             IncomingVolume incoming, CopyParameters parameters, CopyFileRequest dat, FileFetcher.Fetched fetched,
             FileFetcher.Transfer transfer)
             throws IOException {
-        Optional<String> damage = damage(incoming, transfer.cancelled());
-        if (damage.isEmpty()) return;
+        Optional<String> corruption = corruption(incoming, transfer.cancelled());
+        if (corruption.isEmpty()) return;
         if (!files.checksum(parameters.source, dat, transfer).equals(fetched.checksum())) {
-            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: " + damage.get());
+            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: " + corruption.get());
         }
-        LOG.warn("volume {} is corrupt on {}, and therefore in the new copy too: {}", parameters.id, parameters.source, damage.get());
+        LOG.warn("volume {} is corrupt on {}, and therefore in the new copy too: {}", parameters.id, parameters.source, corruption.get());
     }
 
-    private Optional<String> damage(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {
+    private Optional<String> corruption(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {
         Volume copy = incoming.open();
         try {
             return switch (new Scrub(ticker, Sleeper.sleeping()).run(copy, ScrubDepth.RECORDS, 0, cancelled)) {

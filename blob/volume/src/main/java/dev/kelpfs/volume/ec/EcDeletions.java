@@ -23,7 +23,7 @@ final class EcDeletions {
 
     private final ShardCalls calls;
     private final ShardLocations locations;
-    private final Predicate<VolumeId> hasPlainCopies;
+    private final Predicate<VolumeId> hasPlainReplicas;
     private final Supplier<String> self;
 
     /** Volumes that a master has confirmed to have no regular replicas. This cannot change while they are mounted. */
@@ -35,10 +35,10 @@ final class EcDeletions {
      * @param hasPlainReplicas queries a master for whether the volume still has regular replicas; true if no master
      *     responds
      */
-    EcDeletions(ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainCopies, Supplier<String> self) {
+    EcDeletions(ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainReplicas, Supplier<String> self) {
         this.calls = calls;
         this.locations = locations;
-        this.hasPlainCopies = hasPlainCopies;
+        this.hasPlainReplicas = hasPlainReplicas;
         this.self = self;
     }
 
@@ -50,7 +50,7 @@ final class EcDeletions {
     void delete(EcVolume volume, long keyBits) throws IOException {
         VolumeId id = volume.id();
         if (!sealed.contains(id)) {
-            if (hasPlainCopies.test(id)) {
+            if (hasPlainReplicas.test(id)) {
                 throw new IOException("volume " + id + " is being erasure-coded, or no master is available to confirm otherwise; retry later");
             }
             sealed.add(id);

@@ -77,7 +77,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     private final Store store;
     private final StagedVolumes staged;
     private final EcStore shards;
-    private final CodedVolumes coded;
+    private final ErasureCodedVolumes erasureCoded;
     private final ShardScrubs scrubs;
     private final Runnable volumesChanged;
     private final FileFetcher files;
@@ -90,12 +90,12 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
      * @param bytesPerSecond the default rate limit for shard copies that do not specify one; 0 for none
      */
     public EcRpcs(
-            Store store, StagedVolumes staged, CodedVolumes coded, Runnable volumesChanged, FileFetcher files, long bytesPerSecond) {
+            Store store, StagedVolumes staged, ErasureCodedVolumes erasureCoded, Runnable volumesChanged, FileFetcher files, long bytesPerSecond) {
         this.store = store;
         this.staged = staged;
         this.shards = store.shards();
-        this.coded = coded;
-        this.scrubs = new ShardScrubs(coded);
+        this.erasureCoded = erasureCoded;
+        this.scrubs = new ShardScrubs(erasureCoded);
         this.volumesChanged = volumesChanged;
         this.files = files;
         this.bytesPerSecond = bytesPerSecond;
@@ -132,9 +132,9 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         respond(out, () -> {
             VolumeName name = name(request.getVolumeId(), request.getCollection());
             int rebuilt = threads.run("kelp-rebuild-" + name.id(), () -> shards.rebuild(name, request.getUnsafeIgnoreSidecar(), cancelled));
-            VolumeEcShardsRebuildResponse.Builder answer = VolumeEcShardsRebuildResponse.newBuilder();
-            for (int number : ShardBits.numbers(rebuilt)) answer.addRebuiltShardIds(number);
-            return answer.build();
+            VolumeEcShardsRebuildResponse.Builder response = VolumeEcShardsRebuildResponse.newBuilder();
+            for (int number : ShardBits.numbers(rebuilt)) response.addRebuiltShardIds(number);
+            return response.build();
         });
     }
 
@@ -199,7 +199,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             VolumeName name = name(request.getVolumeId(), request.getCollection());
             int wanted = ShardBits.of(request.getShardIdsList());
             int mounted = wanted == 0 ? 0 : shards.mount(name, wanted);
-            coded.changed(name.id());
+            erasureCoded.changed(name.id());
             volumesChanged.run();
             if (mounted != wanted) {
                 String missing = Arrays.toString(ShardBits.numbers(wanted & ~mounted));
@@ -218,9 +218,9 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         for (VolumeName name : shards.withoutIndex()) {
             if (id != 0 && id != name.id().bits()) continue;
             try {
-                coded.fetchIndex(name, cancelled);
+                erasureCoded.fetchIndex(name, cancelled);
                 shards.mount(name, -1);
-                coded.changed(name.id());
+                erasureCoded.changed(name.id());
                 volumesChanged.run();
             } catch (IOException failed) {
                 if (id != 0) throw failed;
@@ -234,9 +234,9 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         respond(out, () -> {
             VolumeId id = new VolumeId(request.getVolumeId());
             long run = shards.volume(id).map(volume -> volume.parameters().encodeEpochNanos()).orElse(0L);
-            boolean concerned = request.getEncodeTsNs() == 0 || (run != 0 && run < request.getEncodeTsNs());
-            if (concerned) shards.unmount(id, ShardBits.of(request.getShardIdsList()));
-            if (shards.volume(id).isEmpty()) coded.changed(id);
+            boolean applies = request.getEncodeTsNs() == 0 || (run != 0 && run < request.getEncodeTsNs());
+            if (applies) shards.unmount(id, ShardBits.of(request.getShardIdsList()));
+            if (shards.volume(id).isEmpty()) erasureCoded.changed(id);
             volumesChanged.run();
             return VolumeEcShardsUnmountResponse.getDefaultInstance();
         });
@@ -246,7 +246,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     public void volumeEcShardRead(VolumeEcShardReadRequest request, StreamObserver<VolumeEcShardReadResponse> out) {
         ServerCallStreamObserver<VolumeEcShardReadResponse> call = (ServerCallStreamObserver<VolumeEcShardReadResponse>) out;
         complete(out, () -> {
-            EcVolume volume = coded(request.getVolumeId());
+            EcVolume volume = erasureCoded(request.getVolumeId());
             long run = volume.parameters().encodeEpochNanos();
             if (request.getEncodeTsNs() != 0 && request.getEncodeTsNs() != run) {
                 throw failed("the local shards of volume " + volume.id() + " are from encoder run " + run + ", but run " + request.getEncodeTsNs() + " was requested");
@@ -293,7 +293,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                 volumesChanged.run();
                 return VolumeEcShardsToVolumeResponse.getDefaultInstance();
             }
-            EcVolume volume = coded(request.getVolumeId());
+            EcVolume volume = erasureCoded(request.getVolumeId());
             if (!volume.name().collection().text().equals(request.getCollection())) {
                 throw failed("volume " + volume.id() + " belongs to collection \"" + volume.name().collection() + "\"");
             }
@@ -313,14 +313,14 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     @Override
     public void volumeEcShardsInfo(VolumeEcShardsInfoRequest request, StreamObserver<VolumeEcShardsInfoResponse> out) {
         respond(out, () -> {
-            EcVolume volume = coded(request.getVolumeId());
-            VolumeEcShardsInfoResponse.Builder answer = VolumeEcShardsInfoResponse.newBuilder()
+            EcVolume volume = erasureCoded(request.getVolumeId());
+            VolumeEcShardsInfoResponse.Builder response = VolumeEcShardsInfoResponse.newBuilder()
                     .setVolumeSize(volume.layout().datBytes()).setFileCount(volume.files()).setFileDeletedCount(volume.deletedFiles());
             for (int number : ShardBits.numbers(volume.shardBits())) {
-                answer.addEcShardInfos(EcShardInfo.newBuilder().setShardId(number).setSize(volume.layout().shardBytes())
+                response.addEcShardInfos(EcShardInfo.newBuilder().setShardId(number).setSize(volume.layout().shardBytes())
                         .setCollection(volume.name().collection().text()).setVolumeId(volume.id().bits()));
             }
-            return answer.build();
+            return response.build();
         });
     }
 
@@ -328,22 +328,22 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     public void scrubEcVolume(ScrubEcVolumeRequest request, StreamObserver<ScrubEcVolumeResponse> out) {
         BooleanSupplier cancelled = cancelled(out);
         respond(out, () -> {
-            if (!ShardScrubs.knows(request.getMode())) throw failed("unsupported volume scrub mode " + request.getModeValue());
+            if (!ShardScrubs.supports(request.getMode())) throw failed("unsupported volume scrub mode " + request.getModeValue());
             List<EcVolume> volumes = new ArrayList<>();
-            for (int id : request.getVolumeIdsList()) volumes.add(coded(id));
+            for (int id : request.getVolumeIdsList()) volumes.add(erasureCoded(id));
             if (request.getVolumeIdsCount() == 0) volumes.addAll(shards.volumes());
-            ScrubEcVolumeResponse.Builder answer = ScrubEcVolumeResponse.newBuilder().setTotalVolumes(volumes.size());
+            ScrubEcVolumeResponse.Builder response = ScrubEcVolumeResponse.newBuilder().setTotalVolumes(volumes.size());
             for (EcVolume volume : volumes) {
                 threads.run("kelp-scrub-shards-" + volume.id(), () -> {
-                    scrubs.run(volume, request.getMode(), cancelled, answer);
+                    scrubs.run(volume, request.getMode(), cancelled, response);
                     return volume;
                 });
             }
-            return answer.build();
+            return response.build();
         });
     }
 
-    private EcVolume coded(int id) throws StatusException {
+    private EcVolume erasureCoded(int id) throws StatusException {
         VolumeId volume = new VolumeId(id);
         return shards.volume(volume).orElseThrow(() -> volumeNotFound("ec volume " + volume + " not found"));
     }
@@ -358,8 +358,8 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     private static VolumeName name(int id, String collection) throws StatusException {
         try {
             return new VolumeName(new CollectionName(collection), new VolumeId(id));
-        } catch (IllegalArgumentException noName) {
-            throw failed(String.valueOf(noName.getMessage()));
+        } catch (IllegalArgumentException invalidName) {
+            throw failed(String.valueOf(invalidName.getMessage()));
         }
     }
 

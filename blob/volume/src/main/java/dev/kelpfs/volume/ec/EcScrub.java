@@ -33,7 +33,7 @@ final class EcScrub {
      * @return the problems found; empty if there are none
      */
     static List<String> index(EcVolume volume) throws IOException {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         long end = volume.layout().shardBytes() * volume.parameters().ratio().data();
         long[] last = {0};
         long[] rows = {0};
@@ -42,10 +42,10 @@ final class EcScrub {
             last[0] = key;
             int bodyBytes = IndexEntry.bodyBytes(entry);
             boolean inside = bodyBytes <= 0 || IndexEntry.offset(entry) + volume.parameters().version().recordBytes(bodyBytes) <= end;
-            if ((ordered && inside) || wrong.size() == MAX_DETAILS) return;
-            wrong.add("key " + Long.toHexString(key) + (ordered ? " extends past the end of the shards" : " is out of order in the index"));
+            if ((ordered && inside) || problems.size() == MAX_DETAILS) return;
+            problems.add("key " + Long.toHexString(key) + (ordered ? " extends past the end of the shards" : " is out of order in the index"));
         });
-        return wrong;
+        return problems;
     }
 
     /**

@@ -45,7 +45,7 @@ public final class EncodingService extends EncodingsGrpc.EncodingsImplBase {
     @Override
     public void encode(EncodeRequest request, StreamObserver<EncodeResponse> out) {
         respond(out, () -> {
-            if (!ShardRatio.isPossible(request.getDataShards(), request.getParityShards())) {
+            if (!ShardRatio.isValid(request.getDataShards(), request.getParityShards())) {
                 throw Status.INVALID_ARGUMENT.withDescription("invalid shard ratio: " + request.getDataShards() + " data and " + request.getParityShards() + " parity shards").asException();
             }
             rpcs.encode(request.getVolumeId(), request.getCollection(),

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 final class JournalSync {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
     private final EcStore store;
     private final ShardLocations locations;
@@ -89,15 +89,15 @@ final class JournalSync {
 
     private void compareUntilComplete(EcVolume volume, CountDownLatch run) {
         Set<ServerAddress> compared = new HashSet<>();
-        Duration pause = FIRST_PAUSE;
+        Duration backoff = INITIAL_BACKOFF;
         try {
             // Later rounds get a longer timeout, since no read is waiting and a long journal may need it.
-            while (!compare(volume, compared, pause.compareTo(READ_TIMEOUT) > 0 ? pause : READ_TIMEOUT)) {
+            while (!compare(volume, compared, backoff.compareTo(READ_TIMEOUT) > 0 ? backoff : READ_TIMEOUT)) {
                 run.countDown();
-                ticker.sleep(pause);
+                ticker.sleep(backoff);
                 boolean isReplaced = runs.getOrDefault(volume.id(), run) != run;
                 if (isReplaced || store.volume(volume.id()).orElse(null) != volume) return;
-                pause = Duration.ofNanos(Math.min(2 * pause.toNanos(), LONGEST_PAUSE.toNanos()));
+                backoff = Duration.ofNanos(Math.min(2 * backoff.toNanos(), MAX_BACKOFF.toNanos()));
             }
         } catch (IOException | InterruptedException interrupted) {
             LOG.debug("deletion sync for volume {} was interrupted", volume.id());
@@ -112,13 +112,13 @@ final class JournalSync {
      * @param compared the servers already synced, to which this round adds
      * @return true if every shard has a holder and all holders are synced
      */
-    private boolean compare(EcVolume volume, Set<ServerAddress> compared, Duration longest) throws IOException {
+    private boolean compare(EcVolume volume, Set<ServerAddress> compared, Duration timeout) throws IOException {
         Map<Integer, List<ServerAddress>> holders = locations.holdersNow(volume.id());
         Set<ServerAddress> others = new LinkedHashSet<>();
         holders.values().forEach(others::addAll);
         boolean isListed = others.removeIf(server -> server.http().equals(self.get()));
         others.removeAll(compared);
-        List<ServerAddress> responded = fetchDeletions(volume, others, longest);
+        List<ServerAddress> responded = fetchDeletions(volume, others, timeout);
         // Until the masters list this server it receives no new deletions, so all servers must be queried again after
         // that.
         if (!isListed) return false;
@@ -127,7 +127,7 @@ final class JournalSync {
     }
 
     /** Fetches deletions from the given servers and returns those that responded. */
-    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers, Duration longest) throws IOException {
+    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers, Duration timeout) throws IOException {
         try (ParallelCalls<ServerAddress> calls = new ParallelCalls<>()) {
             for (ServerAddress server : servers) {
                 calls.start(() -> {
@@ -135,7 +135,7 @@ final class JournalSync {
                     return server;
                 });
             }
-            calls.awaitAll(longest);
+            calls.awaitAll(timeout);
             List<ServerAddress> responded = calls.responses();
             if (responded.size() < servers.size()) {
                 LOG.warn("not all servers sent their deletions for volume {}: {}", volume.id(), calls.failures());

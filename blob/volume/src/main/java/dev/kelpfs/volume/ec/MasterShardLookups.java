@@ -37,7 +37,7 @@ public record MasterShardLookups(
     private static final long TIMEOUT_MILLIS = 2000;
 
     @Override
-    public Optional<Map<Integer, List<ServerAddress>>> ask(VolumeId volume) {
+    public Optional<Map<Integer, List<ServerAddress>>> query(VolumeId volume) {
         for (ServerAddress master : masters()) {
             try {
                 return Optional.of(holders(SeaweedGrpc.newBlockingStub(channels.to(master))
@@ -52,7 +52,7 @@ public record MasterShardLookups(
     }
 
     /** Returns whether any server has a regular replica of the volume. Also returns true if no master responds. */
-    public boolean hasPlainCopies(VolumeId volume) {
+    public boolean hasPlainReplicas(VolumeId volume) {
         VolumeListRequest request = VolumeListRequest.newBuilder().setVolumeId(volume.bits()).build();
         for (ServerAddress master : masters()) {
             try {
@@ -78,9 +78,9 @@ public record MasterShardLookups(
         return masters;
     }
 
-    private static Map<Integer, List<ServerAddress>> holders(LookupEcVolumeResponse answer) {
+    private static Map<Integer, List<ServerAddress>> holders(LookupEcVolumeResponse response) {
         Map<Integer, List<ServerAddress>> holders = new HashMap<>();
-        for (EcShardIdLocation shard : answer.getShardIdLocationsList()) {
+        for (EcShardIdLocation shard : response.getShardIdLocationsList()) {
             List<ServerAddress> servers = shard.getLocationsList().stream().map(MasterShardLookups::address).toList();
             if (!servers.isEmpty()) holders.put(shard.getShardId(), servers);
         }

@@ -23,7 +23,7 @@ final class ParallelCalls<T> implements AutoCloseable {
 
     /** Guarded by {@code lock}, as are all fields below. */
     @GuardedBy("lock")
-    private final List<T> answers = new ArrayList<>();
+    private final List<T> responses = new ArrayList<>();
     @GuardedBy("lock")
     private final List<String> failures = new ArrayList<>();
     @GuardedBy("lock")
@@ -32,24 +32,24 @@ final class ParallelCalls<T> implements AutoCloseable {
     private @Nullable DeletedElsewhereException deletion;
 
     /** Starts a call. An {@link IOException} counts as no response. */
-    void start(Callable<T> question) {
+    void start(Callable<T> call) {
         lock.lock();
         try {
             running++;
         } finally {
             lock.unlock();
         }
-        threads.add(Thread.ofVirtual().name("kelp-shard").start(() -> run(question)));
+        threads.add(Thread.ofVirtual().name("kelp-shard").start(() -> run(call)));
     }
 
-    private void run(Callable<T> question) {
-        T answer = null;
+    private void run(Callable<T> call) {
+        T response = null;
         String failure = "";
         DeletedElsewhereException deleted = null;
         try {
-            answer = question.call();
-        } catch (DeletedElsewhereException told) {
-            deleted = told;
+            response = call.call();
+        } catch (DeletedElsewhereException reported) {
+            deleted = reported;
         } catch (Exception failed) {
             failure = String.valueOf(failed.getMessage());
         }
@@ -57,7 +57,7 @@ final class ParallelCalls<T> implements AutoCloseable {
         try {
             running--;
             if (deleted != null) deletion = deleted;
-            if (answer != null) answers.add(answer);
+            if (response != null) responses.add(response);
             else failures.add(failure);
             changed.signalAll();
         } finally {
@@ -71,16 +71,16 @@ final class ParallelCalls<T> implements AutoCloseable {
      * @return false on timeout, or as soon as too many calls have failed
      * @throws DeletedElsewhereException as soon as any server reports that the file was deleted
      */
-    boolean await(int wanted, Duration longest) throws IOException {
-        long left = longest.toNanos();
+    boolean await(int wanted, Duration timeout) throws IOException {
+        long remainingNanos = timeout.toNanos();
         lock.lock();
         try {
-            while (answers.size() < wanted && answers.size() + running >= wanted && left > 0) {
+            while (responses.size() < wanted && responses.size() + running >= wanted && remainingNanos > 0) {
                 if (deletion != null) throw deletion;
-                left = changed.awaitNanos(left);
+                remainingNanos = changed.awaitNanos(remainingNanos);
             }
             if (deletion != null) throw deletion;
-            return answers.size() >= wanted;
+            return responses.size() >= wanted;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while reading shards", stop);
@@ -90,11 +90,11 @@ final class ParallelCalls<T> implements AutoCloseable {
     }
 
     /** Waits until every call has completed or failed, up to the timeout. */
-    void awaitAll(Duration longest) throws IOException {
-        long left = longest.toNanos();
+    void awaitAll(Duration timeout) throws IOException {
+        long remainingNanos = timeout.toNanos();
         lock.lock();
         try {
-            while (running > 0 && left > 0) left = changed.awaitNanos(left);
+            while (running > 0 && remainingNanos > 0) remainingNanos = changed.awaitNanos(remainingNanos);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while calling other servers", stop);
@@ -107,7 +107,7 @@ final class ParallelCalls<T> implements AutoCloseable {
     List<T> responses() {
         lock.lock();
         try {
-            return List.copyOf(answers);
+            return List.copyOf(responses);
         } finally {
             lock.unlock();
         }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * for twice the data of the largest volume. Not thread-safe; methods block.
  */
 public final class ShardBackup implements AutoCloseable {
-    private static final int MOST_VOLUMES = 10;
+    private static final int MAX_VOLUMES = 10;
 
     private final Path directory;
     private final Disk disk;
@@ -62,7 +62,7 @@ public final class ShardBackup implements AutoCloseable {
         Disk disk = environment.disk();
         disk.deleteTree(directory);
         disk.createDirectories(directory);
-        DataDirectoryOptions options = new DataDirectoryOptions(directory, DiskType.HDD, MOST_VOLUMES, new MinFreeSpace(0, 0), List.of());
+        DataDirectoryOptions options = new DataDirectoryOptions(directory, DiskType.HDD, MAX_VOLUMES, new MinFreeSpace(0, 0), List.of());
         return new ShardBackup(directory, disk, Store.open(StoreOptions.of(List.of(options)), environment),
                 new FileFetcher(disk, channels, environment.ticker()));
     }
@@ -93,20 +93,20 @@ public final class ShardBackup implements AutoCloseable {
     }
 
     private Copy decode(VolumeName name, Map<ServerAddress, Integer> shards, long knownRun) throws IOException {
-        EcStore coded = store.shards();
-        EcFiles here = new EcFiles(name, directory, directory);
-        disk.delete(here.vif());
-        Map<ServerAddress, Integer> answering = receiveJournals(name, shards);
-        CodingInfo coding = VolumeInfoFile.read(disk, here.vif()).orElse(VolumeInfo.NONE).coding();
-        long[] deleted = deletedKeys(here.ecj());
+        EcStore ecStore = store.shards();
+        EcFiles localFiles = new EcFiles(name, directory, directory);
+        disk.delete(localFiles.vif());
+        Map<ServerAddress, Integer> responding = receiveJournals(name, shards);
+        CodingInfo coding = VolumeInfoFile.read(disk, localFiles.vif()).orElse(VolumeInfo.NONE).coding();
+        long[] deleted = deletedKeys(localFiles.ecj());
         if (coding != null && coding.encodeEpochNanos() != 0 && coding.encodeEpochNanos() == knownRun) {
             return new Copy(Optional.empty(), deleted);
         }
-        receive(answering.keySet().iterator().next(), name, 0, Set.of(EcFileKind.INDEX, EcFileKind.CHECKSUMS));
-        receiveShards(name, answering, ratio(coding));
-        coded.mount(name, -1);
-        EcVolume volume = coded.volume(name.id()).orElseThrow(() -> new IOException("the shards of volume " + name + " are unusable"));
-        long live = coded.decode(volume, (shard, offset, target) -> {
+        receive(responding.keySet().iterator().next(), name, 0, Set.of(EcFileKind.INDEX, EcFileKind.CHECKSUMS));
+        receiveShards(name, responding, ratio(coding));
+        ecStore.mount(name, -1);
+        EcVolume volume = ecStore.volume(name.id()).orElseThrow(() -> new IOException("the shards of volume " + name + " are unusable"));
+        long live = ecStore.decode(volume, (shard, offset, target) -> {
             if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " of volume " + name + " is missing");
         }, () -> false);
         return new Copy(live == 0 ? Optional.empty() : Optional.of(new VolumeFiles(name, directory, directory)), deleted);
@@ -118,46 +118,46 @@ public final class ShardBackup implements AutoCloseable {
      * @return the servers that responded, with their shards
      */
     private Map<ServerAddress, Integer> receiveJournals(VolumeName name, Map<ServerAddress, Integer> shards) throws IOException {
-        Map<ServerAddress, Integer> answering = new LinkedHashMap<>();
+        Map<ServerAddress, Integer> responding = new LinkedHashMap<>();
         IOException last = null;
         for (Map.Entry<ServerAddress, Integer> server : shards.entrySet()) {
             try {
                 receive(server.getKey(), name, 0, Set.of(EcFileKind.INFO, EcFileKind.JOURNAL));
-                answering.put(server.getKey(), server.getValue());
-            } catch (IOException away) {
-                last = away;
+                responding.put(server.getKey(), server.getValue());
+            } catch (IOException unreachable) {
+                last = unreachable;
             }
         }
-        if (answering.isEmpty()) throw new IOException("failed to fetch volume " + name + " from any server", last);
-        return answering;
+        if (responding.isEmpty()) throw new IOException("failed to fetch volume " + name + " from any server", last);
+        return responding;
     }
 
     private static ShardRatio ratio(@Nullable CodingInfo coding) {
-        return coding != null && ShardRatio.isPossible(coding.dataShards(), coding.parityShards())
+        return coding != null && ShardRatio.isValid(coding.dataShards(), coding.parityShards())
                 ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
     }
 
     private void receiveShards(VolumeName name, Map<ServerAddress, Integer> shards, ShardRatio ratio) throws IOException {
-        int have = 0;
+        int received = 0;
         IOException last = null;
         // Fetch parity shards only if data shards are missing.
         for (int wanted : new int[] {ratio.dataBits(), ratio.allBits() & ~ratio.dataBits()}) {
             for (Map.Entry<ServerAddress, Integer> server : shards.entrySet()) {
-                for (int number : ShardBits.numbers(server.getValue() & wanted & ~have)) {
-                    if (Integer.bitCount(have) == ratio.data()) break;
+                for (int number : ShardBits.numbers(server.getValue() & wanted & ~received)) {
+                    if (Integer.bitCount(received) == ratio.data()) break;
                     try {
                         receive(server.getKey(), name, 1 << number, Set.of());
-                        have |= 1 << number;
+                        received |= 1 << number;
                     } catch (IOException unreadable) {
                         last = unreadable;
                     }
                 }
             }
         }
-        if (Integer.bitCount(have) < ratio.data()) {
-            throw new IOException("only " + Integer.bitCount(have) + " shards of volume " + name + " are readable, but " + ratio.data() + " are needed" + (last == null ? "" : ": " + last.getMessage()), last);
+        if (Integer.bitCount(received) < ratio.data()) {
+            throw new IOException("only " + Integer.bitCount(received) + " shards of volume " + name + " are readable, but " + ratio.data() + " are needed" + (last == null ? "" : ": " + last.getMessage()), last);
         }
-        if ((ratio.dataBits() & ~have) != 0) store.shards().rebuild(name, false, () -> false);
+        if ((ratio.dataBits() & ~received) != 0) store.shards().rebuild(name, false, () -> false);
     }
 
     private void receive(ServerAddress server, VolumeName name, int shardBits, Set<EcFileKind> kinds) throws IOException {

@@ -39,14 +39,14 @@ final class ShardCalls {
      * @throws DeletedElsewhereException if the server has recorded the file as deleted
      * @throws IOException if it does not have the shard or does not respond
      */
-    byte[] read(ServerAddress server, ShardRange range, long keyBits, Duration longest) throws IOException {
+    byte[] read(ServerAddress server, ShardRange range, long keyBits, Duration timeout) throws IOException {
         VolumeEcShardReadRequest request = VolumeEcShardReadRequest.newBuilder()
                 .setVolumeId(range.volume.bits()).setShardId(range.shard).setOffset(range.offset).setSize(range.bytes)
                 .setFileKey(keyBits).setEncodeTsNs(range.encodeEpochNanos).build();
         ByteBuffer bytes = ByteBuffer.allocate(range.bytes);
         try {
             Iterator<VolumeEcShardReadResponse> pieces = VolumeServerGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS).volumeEcShardRead(request);
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS).volumeEcShardRead(request);
             while (pieces.hasNext()) {
                 VolumeEcShardReadResponse piece = pieces.next();
                 if (piece.getIsDeleted()) throw new DeletedElsewhereException(keyBits);
@@ -70,12 +70,12 @@ final class ShardCalls {
      *
      * @throws IOException if the server fails or does not respond
      */
-    void delete(ServerAddress server, VolumeId volume, String collection, long keyBits, int version, Duration longest) throws IOException {
+    void delete(ServerAddress server, VolumeId volume, String collection, long keyBits, int version, Duration timeout) throws IOException {
         VolumeEcBlobDeleteRequest request = VolumeEcBlobDeleteRequest.newBuilder()
                 .setVolumeId(volume.bits()).setCollection(collection).setFileKey(keyBits).setVersion(version).build();
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS).volumeEcBlobDelete(request);
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS).volumeEcBlobDelete(request);
         } catch (StatusRuntimeException failed) {
             throw failed("deletion", server, failed);
         }

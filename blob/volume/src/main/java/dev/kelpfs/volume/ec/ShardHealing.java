@@ -7,7 +7,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.ec.EcStore;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ShardCheck;
-import dev.kelpfs.storage.ec.ShardCheck.DamagedBlock;
+import dev.kelpfs.storage.ec.ShardCheck.CorruptBlock;
 import dev.kelpfs.storage.ec.ShardSource;
 import dev.kelpfs.storage.ec.StripeLayout;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
@@ -35,9 +35,9 @@ final class ShardHealing {
     private static final Logger LOG = LoggerFactory.getLogger(ShardHealing.class);
     private static final int WINDOW_BYTES = 1 << 20;
     /** Minimum time between checks of a volume, because many reads may hit the same corruption. */
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
+    private static final Duration MIN_CHECK_INTERVAL = Duration.ofSeconds(5);
     /** The delay after a check is at least this multiple of the check's duration. */
-    private static final int PAUSE_PER_CHECK = 10;
+    private static final int BACKOFF_FACTOR = 10;
 
     private final EcStore store;
     private final ShardReads reads;
@@ -92,7 +92,7 @@ final class ShardHealing {
         List<String> details = new ArrayList<>();
         if (found.unknownBits() != 0) details.add("shards " + ShardCalls.text(found.unknownBits()) + " have no checksums and cannot be verified");
         int broken = 0;
-        for (DamagedBlock block : found.damaged()) {
+        for (CorruptBlock block : found.corrupt()) {
             String what = "shard " + block.shard() + " was corrupt between offsets " + block.offset() + " and " + (block.offset() + block.bytes());
             boolean restored = restore(volume, check, block);
             if (!restored) broken |= 1 << block.shard();
@@ -103,11 +103,11 @@ final class ShardHealing {
     }
 
     /** Other shards may be corrupt too, so try different combinations until the checksum matches. */
-    private boolean restore(EcVolume volume, ShardCheck check, DamagedBlock block) throws IOException {
+    private boolean restore(EcVolume volume, ShardCheck check, CorruptBlock block) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(block.bytes());
-        for (int without = -1; without < volume.parameters().ratio().total(); without++) {
-            if (without == block.shard()) continue;
-            ShardSource others = reads.rebuilt(volume, 0, without < 0 ? 0 : 1 << without);
+        for (int excluded = -1; excluded < volume.parameters().ratio().total(); excluded++) {
+            if (excluded == block.shard()) continue;
+            ShardSource others = reads.reconstructed(volume, 0, excluded < 0 ? 0 : 1 << excluded);
             try {
                 for (int at = 0; at < block.bytes(); at += WINDOW_BYTES) {
                     int bytes = Math.min(WINDOW_BYTES, block.bytes() - at);
@@ -144,8 +144,8 @@ final class ShardHealing {
                 long startNanos = ticker.nanos();
                 check(volume, shards);
                 // Every read rediscovers unrepairable corruption, so back off to leave the disks time for other work.
-                Duration pause = Duration.ofNanos(ticker.since(startNanos).toNanos() * PAUSE_PER_CHECK);
-                ticker.sleep(pause.compareTo(BETWEEN_CHECKS) > 0 ? pause : BETWEEN_CHECKS);
+                Duration backoff = Duration.ofNanos(ticker.since(startNanos).toNanos() * BACKOFF_FACTOR);
+                ticker.sleep(backoff.compareTo(MIN_CHECK_INTERVAL) > 0 ? backoff : MIN_CHECK_INTERVAL);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ShardLocations {
     private static final Logger LOG = LoggerFactory.getLogger(ShardLocations.class);
-    private static final Duration FRESH = Duration.ofSeconds(10);
+    private static final Duration REFRESH_AGE = Duration.ofSeconds(10);
     /** Older entries must be refreshed before use, to avoid waiting on servers that have since gone down. */
-    private static final Duration USABLE = Duration.ofMinutes(1);
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
     /** Minimum interval between lookups triggered by slow servers or missing shards. */
-    private static final Duration BETWEEN_SUSPICIONS = Duration.ofSeconds(1);
+    private static final Duration SUSPECT_REFRESH_INTERVAL = Duration.ofSeconds(1);
     /**
      * Minimum interval between lookups of a volume whose cached locations proved wrong or whose lookup got no response.
      */
@@ -36,7 +36,7 @@ public final class ShardLocations {
     @FunctionalInterface
     public interface Source {
         /** Returns the servers by shard number, or empty if no master responded. */
-        Optional<Map<Integer, List<ServerAddress>>> ask(VolumeId volume);
+        Optional<Map<Integer, List<ServerAddress>>> query(VolumeId volume);
     }
 
     private final Source source;
@@ -54,13 +54,13 @@ public final class ShardLocations {
      * @param lookup the lookup's sequence number, starting at 1 for each volume
      * @param responded false if no master responded, in which case the holders are from an earlier lookup
      */
-    private record Found(Map<Integer, List<ServerAddress>> holders, long atNanos, long lookup, boolean answered) {}
+    private record Found(Map<Integer, List<ServerAddress>> holders, long atNanos, long lookup, boolean responded) {}
 
     /** The cached locations of one volume. Only one thread performs a lookup at a time. */
     private final class CacheEntry {
         private final VolumeId volume;
         private final AtomicBoolean refreshing = new AtomicBoolean();
-        private final AtomicLong lookupsBegun = new AtomicLong();
+        private final AtomicLong lookupsStarted = new AtomicLong();
         private volatile @Nullable Found found;
 
         CacheEntry(VolumeId volume) {
@@ -73,17 +73,17 @@ public final class ShardLocations {
 
         Map<Integer, List<ServerAddress>> holders() {
             Found now = found;
-            if (now == null || !isYounger(now, USABLE)) return lookUp(FRESH);
-            refresh(FRESH);
+            if (now == null || !isYounger(now, MAX_AGE)) return lookUp(REFRESH_AGE);
+            refresh(REFRESH_AGE);
             return now.holders;
         }
 
         /** Starts a background lookup, unless the entry is recent enough. */
-        void refresh(Duration longest) {
-            if (isYounger(found, longest) || !refreshing.compareAndSet(false, true)) return;
+        void refresh(Duration maxAge) {
+            if (isYounger(found, maxAge) || !refreshing.compareAndSet(false, true)) return;
             Thread.ofVirtual().name("kelp-shards-of-" + volume).start(() -> {
                 try {
-                    lookUp(longest);
+                    lookUp(maxAge);
                 } finally {
                     refreshing.set(false);
                 }
@@ -91,35 +91,35 @@ public final class ShardLocations {
         }
 
         /** Queries the masters synchronously, unless another thread has just done so. */
-        synchronized Map<Integer, List<ServerAddress>> lookUp(Duration longest) {
+        synchronized Map<Integer, List<ServerAddress>> lookUp(Duration maxAge) {
             Found before = found;
-            if (before != null && isYounger(before, longest)) return before.holders;
-            return ask(before);
+            if (before != null && isYounger(before, maxAge)) return before.holders;
+            return query(before);
         }
 
         /** Queries the masters. Threads waiting behind the same in-flight lookup share the next one. */
         Map<Integer, List<ServerAddress>> lookUpNow() {
-            long earlier = lookupsBegun.get();
+            long earlier = lookupsStarted.get();
             synchronized (this) {
                 Found last = found;
-                if (last != null && (last.lookup > earlier || (!last.answered && isYounger(last, MIN_INTERVAL)))) return last.holders;
-                return ask(last);
+                if (last != null && (last.lookup > earlier || (!last.responded && isYounger(last, MIN_INTERVAL)))) return last.holders;
+                return query(last);
             }
         }
 
         /** Queries the masters, unless another thread has done so since the given holders were returned. */
-        synchronized Map<Integer, List<ServerAddress>> lookUpInsteadOf(Map<Integer, List<ServerAddress>> wrong)
+        synchronized Map<Integer, List<ServerAddress>> lookUpInsteadOf(Map<Integer, List<ServerAddress>> stale)
                 throws InterruptedException {
             Found before = found;
-            if (before != null && before.holders != wrong) return before.holders;
+            if (before != null && before.holders != stale) return before.holders;
             Duration wait = before == null ? Duration.ZERO : MIN_INTERVAL.minus(ticker.since(before.atNanos));
             if (wait.isPositive()) ticker.sleep(wait);
-            return ask(before);
+            return query(before);
         }
 
-        private Map<Integer, List<ServerAddress>> ask(@Nullable Found before) {
-            long lookup = lookupsBegun.incrementAndGet();
-            Optional<Map<Integer, List<ServerAddress>>> now = source.ask(volume);
+        private Map<Integer, List<ServerAddress>> query(@Nullable Found before) {
+            long lookup = lookupsStarted.incrementAndGet();
+            Optional<Map<Integer, List<ServerAddress>>> now = source.query(volume);
             if (now.isEmpty()) LOG.warn("no master is responding; using cached shard locations for volume {}", volume);
             Map<Integer, List<ServerAddress>> holders = now.orElse(before == null ? Map.of() : before.holders);
             found = new Found(holders, ticker.nanos(), lookup, now.isPresent());
@@ -137,7 +137,7 @@ public final class ShardLocations {
 
     /** Refreshes the locations in the background after a server was slow or did not have its listed shard. */
     void suspect(VolumeId volume) {
-        cache.computeIfAbsent(volume, CacheEntry::new).refresh(BETWEEN_SUSPICIONS);
+        cache.computeIfAbsent(volume, CacheEntry::new).refresh(SUSPECT_REFRESH_INTERVAL);
     }
 
     /**
@@ -146,9 +146,9 @@ public final class ShardLocations {
      *
      * @param stale the result of {@link #holders} that the read used
      */
-    Map<Integer, List<ServerAddress>> holdersInsteadOf(VolumeId volume, Map<Integer, List<ServerAddress>> wrong) throws IOException {
+    Map<Integer, List<ServerAddress>> holdersInsteadOf(VolumeId volume, Map<Integer, List<ServerAddress>> stale) throws IOException {
         try {
-            return cache.computeIfAbsent(volume, CacheEntry::new).lookUpInsteadOf(wrong);
+            return cache.computeIfAbsent(volume, CacheEntry::new).lookUpInsteadOf(stale);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("shard lookup for volume " + volume + " was interrupted");

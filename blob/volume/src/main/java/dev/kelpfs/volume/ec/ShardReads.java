@@ -78,10 +78,10 @@ final class ShardReads {
      *
      * @param excludedBits bit mask of the shards not to use
      */
-    ShardSource rebuilt(EcVolume volume, long keyBits, int withoutBits) {
+    ShardSource reconstructed(EcVolume volume, long keyBits, int excludedBits) {
         return (shard, offset, target) -> {
             Map<Integer, List<ServerAddress>> holders = others(locations.holders(volume.id()));
-            target.put(rebuild(volume, keyBits, wanted(volume, shard, offset, target.remaining()), holders, withoutBits));
+            target.put(rebuild(volume, keyBits, wanted(volume, shard, offset, target.remaining()), holders, excludedBits));
         };
     }
 
@@ -104,18 +104,18 @@ final class ShardReads {
     private byte[] fetch(EcVolume volume, long keyBits, ShardRange range, Map<Integer, List<ServerAddress>> holders) throws IOException {
         try (ParallelCalls<byte[]> calls = new ParallelCalls<>()) {
             List<ServerAddress> direct = holders.getOrDefault(range.shard(), List.of());
-            boolean there = false;
+            boolean succeeded = false;
             if (!direct.isEmpty()) {
                 calls.start(() -> readFrom(direct, range, keyBits));
-                there = calls.await(1, HOLDER_TIMEOUT);
+                succeeded = calls.await(1, HOLDER_TIMEOUT);
                 // Refresh the locations, so that if the shard has moved, only the first reads need reconstruction.
-                if (!there) locations.suspect(volume.id());
+                if (!succeeded) locations.suspect(volume.id());
             }
-            if (!there) {
+            if (!succeeded) {
                 calls.start(() -> rebuild(volume, keyBits, range, holders, 0));
-                there = calls.await(1, READ_TIMEOUT);
+                succeeded = calls.await(1, READ_TIMEOUT);
             }
-            if (there) return calls.responses().getFirst();
+            if (succeeded) return calls.responses().getFirst();
             throw new IOException("cannot read shard " + range.shard() + " at offset " + range.offset() + ": " + calls.failures());
         }
     }
@@ -138,15 +138,15 @@ final class ShardReads {
     private record Piece(int shard, byte[] bytes) {}
 
     private byte[] rebuild(
-            EcVolume volume, long keyBits, ShardRange range, Map<Integer, List<ServerAddress>> holders, int withoutBits)
+            EcVolume volume, long keyBits, ShardRange range, Map<Integer, List<ServerAddress>> holders, int excludedBits)
             throws IOException {
         ShardRatio ratio = volume.parameters().ratio();
         try (ParallelCalls<Piece> calls = new ParallelCalls<>()) {
             for (int number = 0; number < ratio.total(); number++) {
-                if (number == range.shard() || ShardBits.has(withoutBits, number)) continue;
+                if (number == range.shard() || ShardBits.has(excludedBits, number)) continue;
                 int shard = number;
                 ShardRange same = new ShardRange(range.volume(), shard, range.offset(), range.bytes(), range.encodeEpochNanos());
-                if (ShardBits.has(volume.shardBits(), shard)) calls.start(() -> new Piece(shard, readHere(volume, same)));
+                if (ShardBits.has(volume.shardBits(), shard)) calls.start(() -> new Piece(shard, readLocal(volume, same)));
                 else if (holders.containsKey(shard)) calls.start(() -> new Piece(shard, readFrom(holders.get(shard), same, keyBits)));
             }
             if (!calls.await(ratio.data(), READ_TIMEOUT)) {
@@ -156,7 +156,7 @@ final class ShardReads {
         }
     }
 
-    private static byte[] readHere(EcVolume volume, ShardRange range) throws IOException {
+    private static byte[] readLocal(EcVolume volume, ShardRange range) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(range.bytes());
         if (!volume.readShard(range.shard(), range.offset(), bytes)) throw new IOException("shard " + range.shard() + " was unmounted");
         return bytes.array();
@@ -177,8 +177,8 @@ final class ShardReads {
         String own = self.get();
         Map<Integer, List<ServerAddress>> others = new HashMap<>();
         holders.forEach((shard, servers) -> {
-            List<ServerAddress> left = servers.stream().filter(server -> !server.http().equals(own)).toList();
-            if (!left.isEmpty()) others.put(shard, left);
+            List<ServerAddress> remaining = servers.stream().filter(server -> !server.http().equals(own)).toList();
+            if (!remaining.isEmpty()) others.put(shard, remaining);
         });
         return others;
     }

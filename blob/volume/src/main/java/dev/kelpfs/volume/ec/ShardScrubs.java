@@ -16,14 +16,14 @@ import java.util.function.BooleanSupplier;
  * <p>Source: docs/protocol/erasure-coding.md, Scrub.
  */
 final class ShardScrubs {
-    private final CodedVolumes coded;
+    private final ErasureCodedVolumes ecVolumes;
 
-    ShardScrubs(CodedVolumes coded) {
-        this.coded = coded;
+    ShardScrubs(ErasureCodedVolumes ecVolumes) {
+        this.ecVolumes = ecVolumes;
     }
 
     /** Returns whether the mode is supported. */
-    static boolean knows(VolumeScrubMode mode) {
+    static boolean supports(VolumeScrubMode mode) {
         return switch (mode) {
             case INDEX, LOCAL, CHECKSUM, FULL -> true;
             case UNKNOWN, UNRECOGNIZED -> false;
@@ -35,34 +35,34 @@ final class ShardScrubs {
      *
      * @throws IOException if the index cannot be read or the scrub was cancelled
      */
-    void run(EcVolume volume, VolumeScrubMode mode, BooleanSupplier cancelled, ScrubEcVolumeResponse.Builder answer) throws IOException {
+    void run(EcVolume volume, VolumeScrubMode mode, BooleanSupplier cancelled, ScrubEcVolumeResponse.Builder response) throws IOException {
         boolean broken = false;
         if (mode == VolumeScrubMode.FULL) {
-            EcScrub.Result files = EcScrub.run(volume, coded.stored(volume), cancelled);
-            answer.setTotalFiles(answer.getTotalFiles() + files.files());
-            add(answer, volume, files.details());
+            EcScrub.Result files = EcScrub.run(volume, ecVolumes.stored(volume), cancelled);
+            response.setTotalFiles(response.getTotalFiles() + files.files());
+            add(response, volume, files.details());
             broken = files.broken() > 0;
         } else {
-            answer.setTotalFiles(answer.getTotalFiles() + volume.files() - volume.deletedFiles());
+            response.setTotalFiles(response.getTotalFiles() + volume.files() - volume.deletedFiles());
         }
         if (mode == VolumeScrubMode.INDEX || mode == VolumeScrubMode.LOCAL) {
-            List<String> wrong = EcScrub.index(volume);
-            add(answer, volume, wrong);
-            broken |= !wrong.isEmpty();
+            List<String> problems = EcScrub.index(volume);
+            add(response, volume, problems);
+            broken |= !problems.isEmpty();
         }
         if (mode == VolumeScrubMode.CHECKSUM || mode == VolumeScrubMode.LOCAL) {
-            ShardHealing.Result shards = coded.heal(volume, cancelled);
-            add(answer, volume, shards.details());
+            ShardHealing.Result shards = ecVolumes.heal(volume, cancelled);
+            add(response, volume, shards.details());
             for (int number : ShardBits.numbers(shards.brokenBits())) {
-                answer.addBrokenShardInfos(EcShardInfo.newBuilder().setShardId(number).setSize(volume.layout().shardBytes())
+                response.addBrokenShardInfos(EcShardInfo.newBuilder().setShardId(number).setSize(volume.layout().shardBytes())
                         .setCollection(volume.name().collection().text()).setVolumeId(volume.id().bits()));
             }
             broken |= shards.brokenBits() != 0;
         }
-        if (broken) answer.addBrokenVolumeIds(volume.id().bits());
+        if (broken) response.addBrokenVolumeIds(volume.id().bits());
     }
 
-    private static void add(ScrubEcVolumeResponse.Builder answer, EcVolume volume, List<String> details) {
-        details.forEach(detail -> answer.addDetails("volume " + volume.id() + ": " + detail));
+    private static void add(ScrubEcVolumeResponse.Builder response, EcVolume volume, List<String> details) {
+        details.forEach(detail -> response.addDetails("volume " + volume.id() + ": " + detail));
     }
 }

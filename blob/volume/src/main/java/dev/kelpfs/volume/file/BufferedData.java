@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  *
  * @param onClose run when this is closed
  */
-record BufferedData(NeedleMetadata metadata, ByteBuf data, Runnable closing) implements NeedleContent {
+record BufferedData(NeedleMetadata metadata, ByteBuf data, Runnable onClose) implements NeedleContent {
     BufferedData(NeedleMetadata metadata, ByteBuf data) {
         this(metadata, data, () -> { });
     }
@@ -49,6 +49,6 @@ record BufferedData(NeedleMetadata metadata, ByteBuf data, Runnable closing) imp
     @Override
     public void close() {
         data.release();
-        closing.run();
+        onClose.run();
     }
 }

@@ -101,21 +101,21 @@ final class ChunkedFiles {
      * @throws HttpException 500 if a chunk could not be deleted or, before anything is deleted, if a chunk has an
      *     invalid file id
      */
-    void deleteAll(ChunkManifest manifest, ManifestPath path, LocalDelete here) throws InterruptedException {
-        List<FileId> elsewhere = new ArrayList<>();
+    void deleteAll(ChunkManifest manifest, ManifestPath path, LocalDelete local) throws InterruptedException {
+        List<FileId> remoteChunks = new ArrayList<>();
         List<FileId> ids = manifest.chunks().stream().map(ChunkedFiles::id).toList();
         for (FileId id : ids) {
             if (store.volume(id.volume()).isEmpty()) {
-                elsewhere.add(id);
+                remoteChunks.add(id);
                 continue;
             }
             try {
-                here.delete(id, path);
+                local.delete(id, path);
             } catch (HttpException failed) {
                 throw new HttpException(500, "Delete chunks error: " + id + ": " + failed.reason());
             }
         }
-        Optional<String> failure = peers.deleteAll(elsewhere, path);
+        Optional<String> failure = peers.deleteAll(remoteChunks, path);
         if (failure.isPresent()) throw new HttpException(500, "Delete chunks error: " + failure.get());
     }
 
@@ -140,7 +140,7 @@ final class ChunkedFiles {
         FileId id = id(chunk);
         Optional<Volume> volume = store.volume(id.volume());
         if (volume.isEmpty()) return new PeerChunk(peers, id, chunk.bytes(), path);
-        ContentSource content = openHere(volume.get(), id, chunk, path);
+        ContentSource content = openLocal(volume.get(), id, chunk, path);
         if (content.bytes() == chunk.bytes()) return content;
         content.close();
         throw new HttpException(500, "Read chunk needle error: " + id + " has " + content.bytes() + " bytes, but the manifest specifies " + chunk.bytes());
@@ -156,11 +156,11 @@ final class ChunkedFiles {
                 500, "invalid chunk file id in manifest: \"" + chunk.fileId() + "\""));
     }
 
-    private ContentSource openHere(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
+    private ContentSource openLocal(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
             throws IOException, InterruptedException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
             // Another replica may have the chunk, if a write failed only on this server or happened while it was down.
-            if (volume.placement().copies() > 1) return new PeerChunk(peers, id, chunk.bytes(), path);
+            if (volume.placement().replicaCount() > 1) return new PeerChunk(peers, id, chunk.bytes(), path);
             throw missing(id);
         }
         if (needle.isEmpty()) {

@@ -63,11 +63,11 @@ final class DiskReads {
          *
          * @param attempt returns whether the record is complete
          */
-        private boolean finishAfter(Reading reading) {
+        private boolean finishAfter(ReadAttempt attempt) {
             IOException failure = null;
             try {
                 try {
-                    if (!reading.isComplete()) return false;
+                    if (!attempt.isComplete()) return false;
                 } catch (IOException failed) {
                     failure = failed;
                 }
@@ -86,7 +86,7 @@ final class DiskReads {
         }
     }
 
-    private interface Reading {
+    private interface ReadAttempt {
         boolean isComplete() throws IOException;
     }
 
@@ -97,36 +97,36 @@ final class DiskReads {
     void fetch(PendingRead read) {
         List<PendingRead> reads = pendingReads.get();
         if (reads == null) {
-            List<PendingRead> begun = new ArrayList<>();
-            pendingReads.set(begun);
+            List<PendingRead> batch = new ArrayList<>();
+            pendingReads.set(batch);
             read.exchange.later(() -> {
                 pendingReads.remove();
-                endOfTurn(begun);
+                endOfIteration(batch);
             });
-            reads = begun;
+            reads = batch;
         }
         reads.add(read);
     }
 
-    private static void endOfTurn(List<PendingRead> reads) {
+    private static void endOfIteration(List<PendingRead> reads) {
         // A lone read was tried only just now, so a retry would fail again.
         if (reads.size() > 1) reads.removeIf(PendingRead::retryNow);
         int from = 0;
         for (int to = 1; to <= reads.size(); to++) {
             boolean full = to - from == MAX_BATCH;
             if (full || to == reads.size() || reads.get(to).disk != reads.get(from).disk) {
-                handOver(reads.subList(from, to));
+                submit(reads.subList(from, to));
                 from = to;
             }
         }
     }
 
-    private static void handOver(List<PendingRead> together) {
+    private static void submit(List<PendingRead> batch) {
         try {
-            together.getFirst().disk.execute(() -> together.forEach(PendingRead::await));
+            batch.getFirst().disk.execute(() -> batch.forEach(PendingRead::await));
         } catch (RejectedExecutionException full) {
-            HttpException refusal = DiskThreadPool.busy();
-            together.forEach(read -> read.fail(refusal));
+            HttpException rejection = DiskThreadPool.busy();
+            batch.forEach(read -> read.fail(rejection));
         }
     }
 }

@@ -10,13 +10,13 @@ import dev.kelpfs.http.Response;
  * {@code Retry-After} on overload. Unexpected read errors are sent as plain text.
  */
 public final class FileErrors implements ErrorResponses {
-    private static final int SERVER_FAULT = 500;
+    private static final int INTERNAL_ERROR = 500;
 
     @Override
     public Response responseTo(Request request, Throwable failure) {
         int status = ErrorResponses.statusOf(failure);
         String message = ErrorResponses.messageOf(failure);
-        if (request.isRead() && status == SERVER_FAULT) return Response.error(status, message);
+        if (request.isRead() && status == INTERNAL_ERROR) return Response.error(status, message);
         return ErrorResponses.withRetry(JsonResponses.error(request, status, message));
     }
 }

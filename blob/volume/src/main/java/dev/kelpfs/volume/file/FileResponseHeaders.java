@@ -46,12 +46,12 @@ final class FileResponseHeaders {
     static Response notModified(NeedleMetadata record, String tag) {
         Response response = Response.of(304);
         ContentHeaders.lastModified(response, record.lastModifiedEpochSeconds());
-        addForms(response, record);
+        addVary(response, record);
         return response.header(ETAG, tag);
     }
 
     /** Tells caches that clients that accept gzip get a different representation. */
-    private static void addForms(Response response, NeedleMetadata record) {
+    private static void addVary(Response response, NeedleMetadata record) {
         if (record.isCompressed()) response.header(VARY, ACCEPT_ENCODING);
     }
 
@@ -70,7 +70,7 @@ final class FileResponseHeaders {
             Response response, FileUrl url, ReadQuery query, NeedleMetadata record, String tag, String storedName, String mime) {
         ContentHeaders.lastModified(response, record.lastModifiedEpochSeconds());
         response.header(ETAG, tag);
-        addForms(response, record);
+        addVary(response, record);
         addUserMetadata(response, record.pairs());
         ContentHeaders.typeAndName(response, url.name().isEmpty() ? storedName : url.name(), mime, query.response());
     }

@@ -39,7 +39,7 @@ final class FileResponses {
     private static final AsciiString GZIP = AsciiString.cached("gzip");
 
     /** Data up to this size is verified before the first byte is sent; larger data is verified while streaming. */
-    private static final int VERIFIED_FIRST_BYTES = 1 << 20;
+    private static final int EAGER_VERIFY_BYTES = 1 << 20;
 
     private static final long INFLATE_MEMORY_BYTES = 192L << 20;
 
@@ -60,7 +60,7 @@ final class FileResponses {
 
     /** Responds for an empty file. Its record is not read, so there is no cookie to check. */
     Response empty(Request request, ReadRequest readRequest) {
-        if (Preconditions.isRefused(request, FileResponseHeaders.EMPTY_TAG, 0)) return Response.of(412);
+        if (Preconditions.isFailed(request, FileResponseHeaders.EMPTY_TAG, 0)) return Response.of(412);
         if (Preconditions.isNotModified(request, FileResponseHeaders.EMPTY_TAG, 0)) return FileResponseHeaders.emptyNotModified();
         return ranges.of(request, Unpooled.EMPTY_BUFFER, UnpooledByteBufAllocator.DEFAULT,
                 response -> FileResponseHeaders.describeEmpty(response, readRequest.url(), readRequest.query()));
@@ -72,8 +72,8 @@ final class FileResponses {
      * @param data owned by this method unless the result is empty
      * @return empty if the caller must use {@link #respond} instead
      */
-    Optional<Response> now(Exchange exchange, ReadRequest readRequest, NeedleMetadata record, ByteBuf data) {
-        if ((record.isManifest() && !readRequest.query().manifestItself()) || picture(readRequest, record.name()).isPresent()) {
+    Optional<Response> respondNow(Exchange exchange, ReadRequest readRequest, NeedleMetadata record, ByteBuf data) {
+        if ((record.isManifest() && !readRequest.query().rawManifest()) || imageFormat(readRequest, record.name()).isPresent()) {
             return Optional.empty();
         }
         // The buffer also holds the record's name fields, so keep it until the headers are set.
@@ -86,9 +86,9 @@ final class FileResponses {
             boolean inflates = compressed && !Gzip.isAcceptedBy(request);
             Optional<ByteBuf> sent = inflates ? SmallGzip.inflate(data, exchange.allocator()) : Optional.of(data.retain());
             isKept = sent.isEmpty();
-            boolean packed = compressed && !inflates;
+            boolean gzipped = compressed && !inflates;
             return sent.map(bytes ->
-                    ranges.of(request, bytes, exchange.allocator(), response -> describe(response, readRequest, record, packed)));
+                    ranges.of(request, bytes, exchange.allocator(), response -> describe(response, readRequest, record, gzipped)));
         } finally {
             if (!isKept) data.release();
         }
@@ -105,23 +105,23 @@ final class FileResponses {
             NeedleMetadata record = file.metadata();
             Optional<Response> other = withoutData(request, readRequest, record);
             if (other.isPresent()) return other.get();
-            if (record.isManifest() && !readRequest.query().manifestItself()) {
+            if (record.isManifest() && !readRequest.query().rawManifest()) {
                 Optional<OpenManifest> manifest = chunks.manifest(file);
                 if (manifest.isPresent()) return chunked(request, readRequest, record, manifest.get());
             }
-            if (file.bytes() <= VERIFIED_FIRST_BYTES) file.verify();
-            Optional<ImageFormat> picture = picture(readRequest, record.name());
+            if (file.bytes() <= EAGER_VERIFY_BYTES) file.verify();
+            Optional<ImageFormat> imageFormat = imageFormat(readRequest, record.name());
             boolean compressed = file.isGzip();
-            boolean inflates = compressed && (picture.isPresent() || !Gzip.isAcceptedBy(request));
+            boolean inflates = compressed && (imageFormat.isPresent() || !Gzip.isAcceptedBy(request));
             long share = InflateMemory.BYTES_PER_FILE + (file instanceof BufferedData ? file.bytes() : 0);
             if (inflates && !inflating.tryAcquire(share)) {
                 throw new HttpException(503, "too many concurrent decompressions; retry, or send Accept-Encoding: gzip to get the data" + " as stored");
             }
             transferred = true;
             ContentSource content = inflates ? inflated(file, share) : file;
-            if (picture.isPresent()) content = images.transform(request, content, picture.get(), readRequest.query().resize());
-            boolean sentPacked = compressed && content == file;
-            return ranges.of(request, content, response -> describe(response, readRequest, record, sentPacked));
+            if (imageFormat.isPresent()) content = images.transform(request, content, imageFormat.get(), readRequest.query().resize());
+            boolean sentGzipped = compressed && content == file;
+            return ranges.of(request, content, response -> describe(response, readRequest, record, sentGzipped));
         } finally {
             if (!transferred) file.close();
         }
@@ -144,8 +144,8 @@ final class FileResponses {
         ManifestPath path = ManifestPath.of(request.header(ManifestPath.HEADER).orElse(""));
         ChunkManifest manifest = open.content();
         ContentSource content = chunks.file(open, readRequest.id(), path);
-        Optional<ImageFormat> picture = picture(readRequest, manifest.name());
-        if (picture.isPresent()) content = images.transform(request, content, picture.get(), readRequest.query().resize());
+        Optional<ImageFormat> imageFormat = imageFormat(readRequest, manifest.name());
+        if (imageFormat.isPresent()) content = images.transform(request, content, imageFormat.get(), readRequest.query().resize());
         return ranges.of(request, content, response ->
                 FileResponseHeaders.describe(response, readRequest.url(), readRequest.query(), record, tag(record, false), manifest));
     }
@@ -161,18 +161,18 @@ final class FileResponses {
             metrics.fileNotFound();
             return Optional.of(MissingFile.response(readRequest.id().volume()));
         }
-        if (Preconditions.isRefused(request, tag(record, false), record.lastModifiedEpochSeconds())
-                && Preconditions.isRefused(request, tag(record, true), record.lastModifiedEpochSeconds())) {
+        if (Preconditions.isFailed(request, tag(record, false), record.lastModifiedEpochSeconds())
+                && Preconditions.isFailed(request, tag(record, true), record.lastModifiedEpochSeconds())) {
             return Optional.of(Response.of(412));
         }
-        boolean packed = record.isCompressed() && Gzip.isAcceptedBy(request);
-        Optional<Response> unchanged = notModified(request, record, packed);
+        boolean gzipped = record.isCompressed() && Gzip.isAcceptedBy(request);
+        Optional<Response> unchanged = notModified(request, record, gzipped);
         // A client that has the other representation of this version needs no data either.
-        return unchanged.isPresent() || !record.isCompressed() ? unchanged : notModified(request, record, !packed);
+        return unchanged.isPresent() || !record.isCompressed() ? unchanged : notModified(request, record, !gzipped);
     }
 
-    private static Optional<Response> notModified(Request request, NeedleMetadata record, boolean packed) {
-        String tag = tag(record, packed);
+    private static Optional<Response> notModified(Request request, NeedleMetadata record, boolean gzipped) {
+        String tag = tag(record, gzipped);
         boolean isKnown = Preconditions.isNotModified(request, tag, record.lastModifiedEpochSeconds());
         return isKnown ? Optional.of(FileResponseHeaders.notModified(record, tag)) : Optional.empty();
     }
@@ -186,7 +186,7 @@ final class FileResponses {
      * Returns the format of an image that must be transformed, or empty if the file is not an image or is sent
      * unchanged.
      */
-    private static Optional<ImageFormat> picture(ReadRequest readRequest, String storedName) {
+    private static Optional<ImageFormat> imageFormat(ReadRequest readRequest, String storedName) {
         ResizeRequest request = readRequest.query().resize();
         if (request == ResizeRequest.NONE) return Optional.empty();
         return ImageFormat.ofExtension(readRequest.url().extensionOr(storedName)).filter(request::changes);
@@ -196,7 +196,7 @@ final class FileResponses {
      * Returns the ETag. The uncompressed representation uses the ETag returned for the upload; the gzip representation
      * has different bytes and therefore its own.
      */
-    private static String tag(NeedleMetadata record, boolean packed) {
-        return "\"" + record.etag() + (packed ? "-gzip\"" : "\"");
+    private static String tag(NeedleMetadata record, boolean gzipped) {
+        return "\"" + record.etag() + (gzipped ? "-gzip\"" : "\"");
     }
 }

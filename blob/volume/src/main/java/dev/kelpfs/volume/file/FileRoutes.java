@@ -41,16 +41,16 @@ public final class FileRoutes {
     public FileRoutes(FileServices services, Supplier<String> self, ReadMode readMode) {
         RangeResponses ranges = new RangeResponses(RangeRules.STANDARD, services.environment().random());
         FileResponses responses = new FileResponses(services, ranges);
-        RemoteReads elsewhere = new RemoteReads(services, self, readMode);
+        RemoteReads remoteReads = new RemoteReads(services, self, readMode);
         VolumeMetrics metrics = services.metrics();
-        InFlightLimiter downloads = limiter(services.limits().downloads(), metrics::downloadHeldBack);
-        InFlightLimiter uploads = limiter(services.limits().uploads(), metrics::uploadHeldBack);
+        InFlightLimiter downloads = limiter(services.limits().downloads(), metrics::downloadThrottled);
+        InFlightLimiter uploads = limiter(services.limits().uploads(), metrics::uploadThrottled);
         metrics.gauge("in_flight_download_size", "in-flight download bytes counted against the limit", out -> out.call((double) downloads.inFlightBytes()));
         metrics.gauge("in_flight_upload_size", "in-flight upload bytes counted against the limit", out -> out.call((double) uploads.inFlightBytes()));
         metrics.gauge("concurrent_download_limit", "limit on in-flight download bytes; 0 if unlimited", out -> out.call((double) services.limits().downloads().limitBytes()));
         metrics.gauge("concurrent_upload_limit", "limit on in-flight upload bytes; 0 if unlimited", out -> out.call((double) services.limits().uploads().limitBytes()));
         RecordReads records = new RecordReads(services.volumes().store());
-        reads = new NeedleReads(services, records, responses, elsewhere, downloads);
+        reads = new NeedleReads(services, records, responses, remoteReads, downloads);
         RecordAppender appender = new RecordAppender(services);
         writes = new NeedleWrites(services, appender, uploads);
         deletes = new NeedleDeletes(services);
@@ -89,9 +89,9 @@ public final class FileRoutes {
     /** Handles OPTIONS, which other Kelp servers use to negotiate replicating small files as messages. */
     private void adminOptions(Exchange exchange) {
         Request request = exchange.request();
-        boolean asksForMessages = ReplicaWriteMessage.PROTOCOL.equals(request.headers().get(HttpHeaderNames.UPGRADE))
+        boolean requestsUpgrade = ReplicaWriteMessage.PROTOCOL.equals(request.headers().get(HttpHeaderNames.UPGRADE))
                 && request.contentLength() == 0 && whiteList.admits(request.remoteAddress().getAddress());
-        if (asksForMessages) exchange.takeMessages(ReplicaWriteMessage.PROTOCOL, replicasFrom(request.remoteAddress().getAddress()));
+        if (requestsUpgrade) exchange.upgradeToMessages(ReplicaWriteMessage.PROTOCOL, replicasFrom(request.remoteAddress().getAddress()));
         else options(exchange, "PUT, POST, GET, DELETE, OPTIONS");
     }
 
@@ -99,7 +99,7 @@ public final class FileRoutes {
     private MessageHandler replicasFrom(InetAddress peer) {
         return (content, sender) -> {
             if (whiteList.admits(peer)) replicas.handle(content, sender);
-            else replicas.refuse(sender);
+            else replicas.deny(sender);
         };
     }
 

@@ -8,7 +8,7 @@ import dev.kelpfs.image.ImageProcessor;
 import dev.kelpfs.image.ImageResponses;
 import dev.kelpfs.image.UploadRotation;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 import dev.kelpfs.volume.manifest.PeerChunks;
@@ -33,7 +33,7 @@ public record FileServices(
      * @param healing restores corrupt records from other replicas
      * @param directories the data directories, which are redacted from error messages sent to clients
      */
-    public record Volumes(Store store, CodedVolumes coded, RecordHealing healing, List<Path> directories) {}
+    public record Volumes(Store store, ErasureCodedVolumes ecVolumes, RecordHealing healing, List<Path> directories) {}
 
     /** Access control for reads and writes. */
     public record Access(WhiteList whiteList, TokenKey writeKey, TokenKey readKey) {}
@@ -83,11 +83,11 @@ public record FileServices(
     public record Environment(ByteBufAllocator buffers, InstantSource clock, Ticker ticker, RandomGenerator random) {}
 
     /** Returns a copy for another store, with separate metrics and no authentication. */
-    public FileServices of(Store other, VolumeMetrics unseen) {
+    public FileServices withStore(Store other, VolumeMetrics separateMetrics) {
         TokenKey none = new TokenKey("", 0, environment.clock);
         return new FileServices(
-                new Volumes(other, volumes.coded, volumes.healing, volumes.directories), new Access(WhiteList.of(List.of()), none, none),
-                limits, cluster, content, environment, unseen);
+                new Volumes(other, volumes.ecVolumes, volumes.healing, volumes.directories), new Access(WhiteList.of(List.of()), none, none),
+                limits, cluster, content, environment, separateMetrics);
     }
 
     ChunkedFiles chunks() {

@@ -43,7 +43,7 @@ public final class InProcessFiles {
     private static final int CREATED = 201;
     private static final int ACCEPTED = 202;
     private static final int NOT_FOUND = 404;
-    private static final int SERVER_FAULT = 500;
+    private static final int INTERNAL_ERROR = 500;
 
     private final Store store;
     private final RecordAppender appender;
@@ -89,7 +89,7 @@ public final class InProcessFiles {
      */
     public void store(NewFile file) throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
-        int status = SERVER_FAULT;
+        int status = INTERNAL_ERROR;
         boolean limited = uploads.isLimited();
         try {
             if (limited) uploads.acquire(file.data.length, () -> false);
@@ -99,9 +99,9 @@ public final class InProcessFiles {
             } finally {
                 if (limited) uploads.release(file.data.length);
             }
-        } catch (HttpException refused) {
-            status = refused.status();
-            throw new IOException(refused.reason(), refused);
+        } catch (HttpException rejected) {
+            status = rejected.status();
+            throw new IOException(rejected.reason(), rejected);
         } finally {
             metrics.finished(RequestKind.PUT, status, ticker.nanos() - startNanos);
         }
@@ -115,17 +115,17 @@ public final class InProcessFiles {
         NeedleDraft record = NeedleDraft.of(id.key(), id.cookie())
                 .data(file.data.length == 0 ? List.of() : List.of(ByteBuffer.wrap(file.data)))
                 .lastModified(clock.instant().getEpochSecond()).compressed(file.gzipped).keepingStoredTime().build();
-        if (volume.placement().copies() == 1) {
-            appender.appendSoon(volume, id, record, file.synced ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
+        if (volume.placement().replicaCount() == 1) {
+            appender.appendPreferInline(volume, id, record, file.synced ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
             return;
         }
         List<String> peers = replicas.peers(volume);
         // With replication, all servers sync concurrently after the write has been sent.
-        AppendResult stored = appender.appendSoon(volume, id, record, Durability.PROCESS_DEATH);
-        replicas.sendAndWait(volume, id, copy(file, record), stored, peers);
+        AppendResult stored = appender.appendPreferInline(volume, id, record, Durability.PROCESS_DEATH);
+        replicas.sendAndWait(volume, id, replicaWrite(file, record), stored, peers);
     }
 
-    private static ReplicaWrite copy(NewFile file, NeedleDraft record) {
+    private static ReplicaWrite replicaWrite(NewFile file, NeedleDraft record) {
         return new ReplicaWrite(
                 "/" + file.id, record.data(), record.checksum(), file.gzipped, false, "", "", Map.of(), record.lastModifiedEpochSeconds(),
                 Ttl.NONE, file.synced, file.token);
@@ -152,7 +152,7 @@ public final class InProcessFiles {
         records.read(exchange, volume.get(), needle, new RecordReads.Receiver() {
             @Override
             public void read(NeedleMetadata record, ByteBuf data) {
-                Optional<ByteBuf> plain = opened.isServed(record, id) ? plain(exchange, record, data) : Optional.empty();
+                Optional<ByteBuf> plain = opened.isServable(record, id) ? plain(exchange, record, data) : Optional.empty();
                 if (plain.isEmpty()) data.release();
                 metrics.finished(RequestKind.GET, plain.isPresent() ? OK : NOT_FOUND, ticker.nanos() - startNanos);
                 plain.flatMap(then).ifPresentOrElse(exchange::respond, () -> exchange.offload(otherwise));
@@ -161,7 +161,7 @@ public final class InProcessFiles {
             @Override
             public void failed(IOException reason) {
                 opened.failed(id, reason);
-                metrics.finished(RequestKind.GET, SERVER_FAULT, ticker.nanos() - startNanos);
+                metrics.finished(RequestKind.GET, INTERNAL_ERROR, ticker.nanos() - startNanos);
                 exchange.offload(otherwise);
             }
         });
@@ -207,7 +207,7 @@ public final class InProcessFiles {
      */
     public boolean delete(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());
-        if (volume.isEmpty() || volume.get().placement().copies() > 1) return false;
+        if (volume.isEmpty() || volume.get().placement().replicaCount() > 1) return false;
         long startNanos = ticker.nanos();
         if (!opened.isDeletable(volume.get(), id)) return false;
         DeleteResult result = volume.get().tryDelete(id.key(), Optional.of(id.cookie()));

@@ -26,21 +26,21 @@ final class ManifestUpload {
                 InputStream json = upload.file().head().compressed() ? Gzip.inflating(data) : data) {
             long end = 0;
             for (ChunkManifest.Chunk chunk : share.read(json).chunks()) {
-                FileId id = chunk.id().orElseThrow(() -> refused("invalid chunk file id \"" + chunk.fileId() + "\""));
-                if (id.equals(upload.id())) throw refused("it lists itself as a chunk");
+                FileId id = chunk.id().orElseThrow(() -> rejection("invalid chunk file id \"" + chunk.fileId() + "\""));
+                if (id.equals(upload.id())) throw rejection("it lists itself as a chunk");
                 if (chunk.offset() != end) {
-                    throw refused("chunk " + id + " starts at byte " + chunk.offset() + ", expected " + end);
+                    throw rejection("chunk " + id + " starts at byte " + chunk.offset() + ", expected " + end);
                 }
                 end += chunk.bytes();
             }
         } catch (IOException noManifest) {
-            throw refused(noManifest.getMessage() + "; omit cm=true to upload an ordinary file");
-        } catch (HttpException refused) {
-            throw refused.status() == BUSY ? refused : new HttpException(400, refused.reason());
+            throw rejection(noManifest.getMessage() + "; omit cm=true to upload an ordinary file");
+        } catch (HttpException rejection) {
+            throw rejection.status() == BUSY ? rejection : new HttpException(400, rejection.reason());
         }
     }
 
-    private static HttpException refused(String reason) {
+    private static HttpException rejection(String reason) {
         return new HttpException(400, "invalid chunk manifest (cm=true): " + reason + "; nothing was stored");
     }
 }

@@ -13,15 +13,15 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.WhiteList;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.volume.ec.CodedVolume;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolume;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.ec.DeletedElsewhereException;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.volume.manifest.ManifestPath;
@@ -49,7 +49,7 @@ final class NeedleDeletes implements BlockingHandler {
     private static final VolumeId NO_VOLUME = new VolumeId(0);
 
     private final Store store;
-    private final CodedVolumes coded;
+    private final ErasureCodedVolumes ecVolumes;
     private final WhiteList whiteList;
     private final TokenVerifier tokens;
     private final ChunkedFiles chunks;
@@ -57,18 +57,18 @@ final class NeedleDeletes implements BlockingHandler {
     private final InstantSource clock;
     private final RedactedErrors reasons;
     /** True if there is no master to locate other servers. */
-    private final boolean standsAlone;
+    private final boolean isStandalone;
 
     NeedleDeletes(FileServices services) {
         this.store = services.volumes().store();
-        this.coded = services.volumes().coded();
+        this.ecVolumes = services.volumes().ecVolumes();
         this.whiteList = services.access().whiteList();
         this.tokens = services.writeTokens();
         this.chunks = services.chunks();
         this.replicas = services.cluster().replicas();
         this.clock = services.environment().clock();
         this.reasons = services.reasons();
-        this.standsAlone = services.cluster().locations() == ReplicaLocator.WITHOUT_MASTER;
+        this.isStandalone = services.cluster().locations() == ReplicaLocator.WITHOUT_MASTER;
     }
 
     @Override
@@ -77,7 +77,7 @@ final class NeedleDeletes implements BlockingHandler {
         FileUrl url = FileUrl.of(request.path());
         FileId id = id(url);
         tokens.require(request, url);
-        if (store.volume(id.volume()).isEmpty() && coded.volume(id.volume()).isEmpty()) return deleteElsewhere(request, id);
+        if (store.volume(id.volume()).isEmpty() && ecVolumes.volume(id.volume()).isEmpty()) return forwardDelete(request, id);
         if (!isReplicate(request)) UploadChecks.requireNoConditions(request);
         ManifestPath path = ManifestPath.of(request.header(ManifestPath.HEADER).orElse(""));
         Deletion deletion = delete(request, id, path, new PeerDelete(request.rawPath(), tokens.tokenToForward(request)));
@@ -85,18 +85,18 @@ final class NeedleDeletes implements BlockingHandler {
     }
 
     /** Handles a delete for a volume that is not on this server. */
-    private Response deleteElsewhere(Request request, FileId id) {
-        if (ForwardedRequest.is(request)) return ForwardedRequest.volumeIsAbsent();
+    private Response forwardDelete(Request request, FileId id) {
+        if (ForwardedRequest.isForwarded(request)) return ForwardedRequest.volumeAbsentResponse();
         if (isReplicate(request) || id.volume().equals(NO_VOLUME)) return notFound(request);
         List<String> path = request.header(ManifestPath.HEADER).map(text -> List.of(ManifestPath.HEADER, text)).orElse(List.of());
         ForwardedChanges.Result result = replicas.forwarded().delete(
                 id.volume(), request.rawPath(), request.rawQuery(), tokens.tokenToForward(request), path);
         return switch (result) {
-            case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.passedOn(response);
-            case ForwardedChanges.Result.Nowhere _ -> notFound(request);
+            case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.relay(response);
+            case ForwardedChanges.Result.NotFound _ -> notFound(request);
             // Not 404, which a client would interpret as the file being deleted.
             case ForwardedChanges.Result.Unreachable(var reason) -> {
-                if (standsAlone) yield notFound(request);
+                if (isStandalone) yield notFound(request);
                 throw new HttpException(503, reason + "; nothing was deleted");
             }
         };
@@ -119,14 +119,14 @@ final class NeedleDeletes implements BlockingHandler {
     private Deletion delete(Request request, FileId id, ManifestPath path, PeerDelete peerDelete) throws InterruptedException {
         Optional<Volume> mounted = store.volume(id.volume());
         if (mounted.isEmpty()) {
-            Optional<CodedVolume> shards = coded.volume(id.volume());
-            return shards.isEmpty() ? Deletion.NOT_FOUND : deleteCoded(request, shards.get(), id, path);
+            Optional<ErasureCodedVolume> shards = ecVolumes.volume(id.volume());
+            return shards.isEmpty() ? Deletion.NOT_FOUND : deleteErasureCoded(request, shards.get(), id, path);
         }
         Volume volume = mounted.get();
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
             // Other replicas may still have the file, if an earlier delete or write succeeded on only some servers.
-            long elsewhere = deleteOnPeers(volume, peerDelete, peers(request, volume));
-            return elsewhere > 0 ? new Deletion(202, elsewhere) : Deletion.NOT_FOUND;
+            long peerBytes = deleteOnPeers(volume, peerDelete, peers(request, volume));
+            return peerBytes > 0 ? new Deletion(202, peerBytes) : Deletion.NOT_FOUND;
         }
         boolean empty = needle.isEmpty();
         Optional<NeedleMetadata> record = read(volume, needle, request);
@@ -141,11 +141,11 @@ final class NeedleDeletes implements BlockingHandler {
     }
 
     /** Deletes a file from an erasure-coded volume, which propagates the deletion to the other servers itself. */
-    private Deletion deleteCoded(Request request, CodedVolume volume, FileId id, ManifestPath path) throws InterruptedException {
+    private Deletion deleteErasureCoded(Request request, ErasureCodedVolume volume, FileId id, ManifestPath path) throws InterruptedException {
         try {
             Optional<FoundNeedle> needle = volume.find(id.key());
             if (needle.isEmpty()) {
-                volume.repeatDeletion(id.key());
+                volume.resendDeletion(id.key());
                 return Deletion.NOT_FOUND;
             }
             long bytes = needle.get().bodyBytes();
@@ -156,7 +156,7 @@ final class NeedleDeletes implements BlockingHandler {
             }
             volume.delete(id.key());
             return new Deletion(202, bytes);
-        } catch (DeletedElsewhereException already) {
+        } catch (DeletedElsewhereException alreadyDeleted) {
             return Deletion.NOT_FOUND;
         } catch (IOException failed) {
             LOG.error("DELETE {}: {}", request.rawPath(), failed.getMessage());
@@ -214,8 +214,8 @@ final class NeedleDeletes implements BlockingHandler {
             NeedleMetadata record = new DiskThreadPool(store.diskExecutor(volume)).call(needle::readMetadata);
             boolean expired = record.isExpired(EpochNanos.now(clock));
             return expired ? Optional.empty() : Optional.of(record);
-        } catch (DamagedRecordException damaged) {
-            LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), damaged.getMessage());
+        } catch (CorruptRecordException corrupt) {
+            LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), corrupt.getMessage());
             throw new HttpException(500, "Deletion Failed: the record is corrupt on this server, so its cookie cannot be verified;" + " nothing was deleted. Run weed compact -dropUnreadable to drop a volume's corrupt records");
         } catch (IOException failed) {
             // A read error may be transient, so the file must not be reported as deleted.
@@ -266,11 +266,11 @@ final class NeedleDeletes implements BlockingHandler {
      * server.
      */
     private List<String> peers(Request request, Volume volume) {
-        int copies = volume.placement().copies();
+        int copies = volume.placement().replicaCount();
         if (copies == 1 || isReplicate(request)) return List.of();
         return switch (replicas.peers(volume.id(), copies)) {
-            case ReplicaPeers.At(var urls) -> urls;
-            case ReplicaPeers.Lacking(var reason) -> throw new HttpException(500, "Deletion Failed: " + reason);
+            case ReplicaPeers.Available(var urls) -> urls;
+            case ReplicaPeers.Insufficient(var reason) -> throw new HttpException(500, "Deletion Failed: " + reason);
         };
     }
 
@@ -282,7 +282,7 @@ final class NeedleDeletes implements BlockingHandler {
     private long deleteOnPeers(Volume volume, PeerDelete peerDelete, List<String> peers) {
         if (peers.isEmpty()) return 0;
         return switch (replicas.delete(volume.id(), peerDelete.rawPath, peerDelete.token, peers)) {
-            case ReplicationResult.Everywhere(long deletedBytes) -> deletedBytes;
+            case ReplicationResult.Replicated(long deletedBytes) -> deletedBytes;
             case ReplicationResult.Failed(var reason) -> throw new HttpException(
                     500, "Deletion Failed: not deleted on all replicas: " + reason + "; retry the delete");
         };

@@ -9,12 +9,12 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.scrub.RecordHealing;
 import io.netty.buffer.ByteBuf;
@@ -48,8 +48,8 @@ final class NeedleReads implements EventLoopHandler {
     private final InFlightLimiter limiter;
     private final VolumeMetrics metrics;
     private final RecordReads records;
-    private final CodedVolumes coded;
-    private final CodedFileReads codedReads;
+    private final ErasureCodedVolumes ecVolumes;
+    private final EcFileReads ecReads;
 
     NeedleReads(
             FileServices services, RecordReads records, FileResponses responses, RemoteReads remoteReads, InFlightLimiter limiter) {
@@ -61,8 +61,8 @@ final class NeedleReads implements EventLoopHandler {
         this.remoteReads = remoteReads;
         this.healing = services.volumes().healing();
         this.metrics = services.metrics();
-        this.coded = services.volumes().coded();
-        this.codedReads = new CodedFileReads(services, responses, remoteReads, limiter);
+        this.ecVolumes = services.volumes().ecVolumes();
+        this.ecReads = new EcFileReads(services, responses, remoteReads, limiter);
     }
 
     @Override
@@ -84,8 +84,8 @@ final class NeedleReads implements EventLoopHandler {
             else read(exchange, plain);
             return;
         }
-        coded.volume(id.volume()).ifPresentOrElse(
-                shards -> codedReads.read(exchange, readRequest, shards), () -> remoteReads.read(exchange, id.volume()));
+        ecVolumes.volume(id.volume()).ifPresentOrElse(
+                shards -> ecReads.read(exchange, readRequest, shards), () -> remoteReads.read(exchange, id.volume()));
     }
 
     /** A parsed read request. */
@@ -120,7 +120,7 @@ final class NeedleReads implements EventLoopHandler {
         records.read(exchange, plain.volume(), needle, new RecordReads.Receiver() {
             @Override
             public void read(NeedleMetadata record, ByteBuf data) {
-                Optional<Response> reply = responses.now(exchange, plain.readRequest(), record, data);
+                Optional<Response> reply = responses.respondNow(exchange, plain.readRequest(), record, data);
                 if (reply.isPresent()) exchange.respond(reply.get());
                 else exchange.offload(request -> respond(request, plain, new BufferedData(record, data)));
             }
@@ -143,11 +143,11 @@ final class NeedleReads implements EventLoopHandler {
         boolean empty = needle.isEmpty();
         needle.close();
         if (empty) return responses.empty(request, plain.readRequest());
-        if (limiter.isFull() && plain.volume().placement().copies() > 1) {
-            Optional<Response> fromAnother = remoteReads.readAnotherCopy(request, plain.readRequest().id().volume());
-            if (fromAnother.isPresent()) {
-                metrics.downloadHeldBack();
-                return fromAnother.get();
+        if (limiter.isFull() && plain.volume().placement().replicaCount() > 1) {
+            Optional<Response> remote = remoteReads.readFromOtherReplica(request, plain.readRequest().id().volume());
+            if (remote.isPresent()) {
+                metrics.downloadThrottled();
+                return remote.get();
             }
         }
         limiter.acquire(bytes, request::isAbandoned);
@@ -196,24 +196,24 @@ final class NeedleReads implements EventLoopHandler {
 
     /** Falls back to the other replicas after a failed read. May block. */
     private Response afterFailure(Request request, PlainRead plain, IOException failure) throws InterruptedException {
-        Response refusal = failed(request, failure);
-        if (plain.volume().placement().copies() == 1) return refusal;
-        if (isDamage(failure)) healing.request(plain.volume().id(), plain.readRequest().id().key());
-        return remoteReads.readIntactCopy(request, plain.readRequest().id().volume()).orElse(refusal);
+        Response errorResponse = failed(request, failure);
+        if (plain.volume().placement().replicaCount() == 1) return errorResponse;
+        if (isCorruption(failure)) healing.request(plain.volume().id(), plain.readRequest().id().key());
+        return remoteReads.readFromIntactReplica(request, plain.readRequest().id().volume()).orElse(errorResponse);
     }
 
     private Response failed(Request request, IOException failure) {
-        boolean damaged = isDamage(failure);
-        if (damaged) metrics.damagedRecord();
+        boolean corrupt = isCorruption(failure);
+        if (corrupt) metrics.corruptRecord();
         metrics.readFailed();
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
         // The failure message contains local file names, so it goes only to the log.
-        return Response.error(500, damaged
+        return Response.error(500, corrupt
                 ? "this server's replica of the file is corrupt, and no other replica could be read"
                 : "could not read the file; see the server log");
     }
 
-    private static boolean isDamage(IOException failure) {
-        return failure instanceof DamagedRecordException || failure instanceof DamagedDataException;
+    private static boolean isCorruption(IOException failure) {
+        return failure instanceof CorruptRecordException || failure instanceof CorruptDataException;
     }
 }

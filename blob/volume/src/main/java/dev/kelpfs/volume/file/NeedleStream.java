@@ -25,21 +25,21 @@ final class NeedleStream implements NeedleContent {
     private static final int STREAM_BYTES = 32 << 10;
 
     /** Minimum size for using {@code sendfile}, which is slower for smaller data. */
-    private static final int MIN_SENT_BYTES = 256 << 10;
-    private static final int SENT_PIECE_BYTES = 512 << 10;
+    private static final int MIN_SENDFILE_BYTES = 256 << 10;
+    private static final int SENDFILE_PIECE_BYTES = 512 << 10;
 
     private final FoundNeedle needle;
     private final NeedleMetadata metadata;
     private final DiskThreadPool disk;
     private final ByteBufAllocator buffers;
 
-    private final Runnable closing;
+    private final Runnable onClose;
 
     /**
      * The needle's reference count: one for this object until it is closed, plus one for each piece that the kernel has
      * not yet sent.
      */
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
     private boolean closed;
 
     /**
@@ -48,8 +48,8 @@ final class NeedleStream implements NeedleContent {
      * @param onClose called once by {@link #close}
      */
     NeedleStream(
-            FoundNeedle needle, NeedleMetadata metadata, DiskThreadPool disk, ByteBufAllocator buffers, Runnable closing) {
-        this.closing = closing;
+            FoundNeedle needle, NeedleMetadata metadata, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose) {
+        this.onClose = onClose;
         this.needle = needle;
         this.metadata = metadata;
         this.disk = disk;
@@ -79,7 +79,7 @@ final class NeedleStream implements NeedleContent {
     @Override
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         CRC32C crc = from == 0 && count == bytes() ? new CRC32C() : null;
-        if (count >= MIN_SENT_BYTES && sink.takesFiles() && needle.canSend()) send(sink, from, count, crc);
+        if (count >= MIN_SENDFILE_BYTES && sink.acceptsFiles() && needle.canSend()) send(sink, from, count, crc);
         else copy(sink, from, count, crc);
     }
 
@@ -92,17 +92,17 @@ final class NeedleStream implements NeedleContent {
         long end = from + count;
         for (long at = from; at < end; ) {
             long start = at;
-            int bytes = (int) Math.min(SENT_PIECE_BYTES, end - at);
-            disk.call(() -> pass(start, bytes, crc));
+            int bytes = (int) Math.min(SENDFILE_PIECE_BYTES, end - at);
+            disk.call(() -> readAhead(start, bytes, crc));
             at += bytes;
             if (crc != null && at == end) check(crc);
-            holders.incrementAndGet();
+            refCount.incrementAndGet();
             sink.write(new Piece(start, bytes));
         }
     }
 
     /** Reads a piece into a pooled buffer, which is released before this thread waits for the client. */
-    private int pass(long from, int bytes, @Nullable CRC32C crc) throws IOException {
+    private int readAhead(long from, int bytes, @Nullable CRC32C crc) throws IOException {
         ByteBuf window = buffers.directBuffer(PIECE_BYTES, PIECE_BYTES);
         try {
             for (int done = 0; done < bytes; ) {
@@ -173,19 +173,19 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    private void verify(CRC32C crc, ByteBuf last) throws DamagedDataException {
-        boolean good = false;
+    private void verify(CRC32C crc, ByteBuf last) throws CorruptDataException {
+        boolean valid = false;
         try {
             check(crc);
-            good = true;
+            valid = true;
         } finally {
-            if (!good) last.release();
+            if (!valid) last.release();
         }
     }
 
-    private void check(CRC32C crc) throws DamagedDataException {
+    private void check(CRC32C crc) throws CorruptDataException {
         if (NeedleChecksum.matches(metadata.checksum(), (int) crc.getValue())) return;
-        throw new DamagedDataException("checksum of key " + metadata.key() + " is " + metadata.etag() + ", expected "
+        throw new CorruptDataException("checksum of key " + metadata.key() + " is " + metadata.etag() + ", expected "
                 + NeedleChecksum.etag((int) crc.getValue()));
     }
 
@@ -246,8 +246,8 @@ final class NeedleStream implements NeedleContent {
     }
 
     private void releaseReference() {
-        if (holders.decrementAndGet() > 0) return;
+        if (refCount.decrementAndGet() > 0) return;
         needle.close();
-        closing.run();
+        onClose.run();
     }
 }

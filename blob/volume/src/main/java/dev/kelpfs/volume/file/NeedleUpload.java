@@ -70,7 +70,7 @@ final class NeedleUpload {
 
     /** Returns whether the upload must be sent to other replicas. */
     boolean hasReplicas() {
-        return !query.replicate() && (volume.isEmpty() || volume.get().placement().copies() > 1);
+        return !query.replicate() && (volume.isEmpty() || volume.get().placement().replicaCount() > 1);
     }
 
     /** Completes the <em>parsed</em> stage. */

@@ -20,7 +20,7 @@ import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.replication.ForwardedRequest;
@@ -41,10 +41,10 @@ import java.util.Optional;
  */
 final class NeedleWrites implements EventLoopHandler {
     /** Maximum body size read on the event loop: the largest record that is appended inline, plus form headers. */
-    private static final int COLLECTED_BYTES = Volume.INLINE_RECORD_BYTES + (8 << 10);
+    private static final int MAX_INLINE_BODY_BYTES = Volume.INLINE_RECORD_BYTES + (8 << 10);
 
     /** Maximum size of a form, excluding the file itself. */
-    private static final long FORM_BYTES = 1 << 20;
+    private static final long MAX_FORM_OVERHEAD_BYTES = 1 << 20;
 
     /** Reciprocal of the fraction of body memory that is reserved for replica writes from other servers. */
     private static final int REPLICA_MEMORY_FRACTION = 4;
@@ -52,7 +52,7 @@ final class NeedleWrites implements EventLoopHandler {
     private static final Duration MAX_MEMORY_WAIT = Duration.ofSeconds(10);
 
     private final Store store;
-    private final CodedVolumes coded;
+    private final ErasureCodedVolumes ecVolumes;
     private final WhiteList whiteList;
     private final TokenVerifier tokens;
     private final RecordAppender appender;
@@ -72,7 +72,7 @@ final class NeedleWrites implements EventLoopHandler {
         this.appender = appender;
         this.limiter = limiter;
         this.store = services.volumes().store();
-        this.coded = services.volumes().coded();
+        this.ecVolumes = services.volumes().ecVolumes();
         this.whiteList = services.access().whiteList();
         this.tokens = services.writeTokens();
         this.replicas = new ReplicaSender(services);
@@ -98,16 +98,16 @@ final class NeedleWrites implements EventLoopHandler {
             return;
         }
         NeedleUpload upload = accept(request);
-        if (upload.volume().isEmpty() && ForwardedRequest.is(request)) {
-            exchange.respond(ForwardedRequest.volumeIsAbsent());
+        if (upload.volume().isEmpty() && ForwardedRequest.isForwarded(request)) {
+            exchange.respond(ForwardedRequest.volumeAbsentResponse());
             return;
         }
-        long announced = request.contentLength();
+        long contentLength = request.contentLength();
         if (limiter.isLimited() && !upload.query().replicate()) {
             exchange.offload(_ -> storeLimited(upload));
-        } else if (upload.volume().isPresent() && announced != Request.UNKNOWN_LENGTH && announced <= COLLECTED_BYTES
+        } else if (upload.volume().isPresent() && contentLength != Request.UNKNOWN_LENGTH && contentLength <= MAX_INLINE_BODY_BYTES
                 && !exchange.shouldStreamRequest()) {
-            exchange.collect(COLLECTED_BYTES, body -> storeInline(exchange, upload, body));
+            exchange.collect(MAX_INLINE_BODY_BYTES, body -> storeInline(exchange, upload, body));
         } else {
             exchange.offload(_ -> storeStreamed(upload));
         }
@@ -122,20 +122,20 @@ final class NeedleWrites implements EventLoopHandler {
             url.volume();
             tokens.require(request, url);
             id = url.id();
-        } catch (IllegalArgumentException noFileId) {
-            throw new HttpException(400, String.valueOf(noFileId.getMessage()));
+        } catch (IllegalArgumentException invalidFileId) {
+            throw new HttpException(400, String.valueOf(invalidFileId.getMessage()));
         }
         UploadFormat format = UploadFormat.of(request);
         Optional<Volume> volume = store.volume(id.volume());
         if (volume.isEmpty() && query.replicate()) {
             throw new HttpException(500, "volume " + id.volume() + " is not on this server; cannot store the replica");
         }
-        if (volume.isEmpty() && coded.volume(id.volume()).isPresent()) {
+        if (volume.isEmpty() && ecVolumes.volume(id.volume()).isPresent()) {
             throw new HttpException(500, "volume " + id.volume() + " is read only: it is erasure-coded; request a new file id from a master");
         }
         if (!query.replicate()) {
             UploadChecks.check(request, volume);
-            volume.ifPresent(there -> UploadChecks.requireLasting(request, query, there));
+            volume.ifPresent(localVolume -> UploadChecks.requireTtlWithinVolumeTtl(request, query, localVolume));
         }
         return new NeedleUpload(request, id, volume, query, format);
     }
@@ -160,7 +160,7 @@ final class NeedleWrites implements EventLoopHandler {
                 return;
             }
             upload.prepared(prepared.get());
-            Optional<List<String>> peers = upload.hasReplicas() ? replicas.knownPeers(upload) : Optional.of(List.of());
+            Optional<List<String>> peers = upload.hasReplicas() ? replicas.cachedPeers(upload) : Optional.of(List.of());
             if (peers.isPresent()) appender.start(new InlineAppend(exchange, upload, peers.get()));
             else exchange.offload(_ -> store(upload));
         } catch (IOException failed) {
@@ -240,18 +240,18 @@ final class NeedleWrites implements EventLoopHandler {
 
     private Response storeStreamed(NeedleUpload upload) throws IOException, InterruptedException {
         Request request = upload.request();
-        long announced = request.contentLength();
-        if (announced > fileLimitBytes + FORM_BYTES) throw UploadBuffers.overLimit(fileLimitBytes);
+        long contentLength = request.contentLength();
+        if (contentLength > fileLimitBytes + MAX_FORM_OVERHEAD_BYTES) throw UploadBuffers.overLimit(fileLimitBytes);
         UploadMemory share = upload.query().replicate() ? replicaMemory : memory;
         try (UploadBuffers body = new UploadBuffers(
                 share, request.remoteAddress().getAddress(), buffers, fileLimitBytes, MAX_MEMORY_WAIT, ticker)) {
             // Reserve before reading the body, so that queued uploads use no memory.
-            body.reserve(announced != Request.UNKNOWN_LENGTH ? announced : UploadBuffers.STEP_BYTES);
+            body.reserve(contentLength != Request.UNKNOWN_LENGTH ? contentLength : UploadBuffers.STEP_BYTES);
             upload.parsed(UploadParser.streamed(request, upload.format(), upload.query().typeRule(), body));
             check(upload);
             return prepareAndStore(upload);
         } catch (UploadBuffers.BusyException busy) {
-            metrics.uploadHeldBack();
+            metrics.uploadThrottled();
             return JsonResponses.error(request, 503, String.valueOf(busy.getMessage())).header("Retry-After", "1");
         }
     }
@@ -283,7 +283,7 @@ final class NeedleWrites implements EventLoopHandler {
                 replicas.sendAndWait(upload.volume().get(), upload.id(), replicas.replicaWrite(upload), result, peers.get());
             }
         } catch (IOException failed) {
-            throw appender.refused(String.valueOf(failed.getMessage()));
+            throw appender.writeFailure(String.valueOf(failed.getMessage()));
         }
         return UploadResponses.of(upload, result);
     }

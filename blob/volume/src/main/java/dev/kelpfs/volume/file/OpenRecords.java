@@ -4,13 +4,13 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.volume.ec.CodedVolume;
-import dev.kelpfs.volume.ec.CodedVolumes;
+import dev.kelpfs.volume.ec.ErasureCodedVolume;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.scrub.RecordHealing;
 import io.netty.buffer.ByteBufAllocator;
@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
 final class OpenRecords {
     private static final Logger LOG = LoggerFactory.getLogger(OpenRecords.class);
     /** Records up to this size are verified before any data is sent; larger ones are verified while streaming. */
-    private static final int VERIFIED_FIRST_BYTES = 1 << 20;
+    private static final int MAX_EAGER_VERIFY_BYTES = 1 << 20;
 
     private final Store store;
-    private final CodedVolumes coded;
+    private final ErasureCodedVolumes ecVolumes;
     private final RecordHealing healing;
     private final ByteBufAllocator buffers;
     private final InstantSource clock;
@@ -35,7 +35,7 @@ final class OpenRecords {
 
     OpenRecords(FileServices services) {
         this.store = services.volumes().store();
-        this.coded = services.volumes().coded();
+        this.ecVolumes = services.volumes().ecVolumes();
         this.healing = services.volumes().healing();
         this.buffers = services.environment().buffers();
         this.clock = services.environment().clock();
@@ -47,37 +47,37 @@ final class OpenRecords {
      *
      * @param onClose runs exactly once, when the content is closed or when no content is returned
      */
-    Optional<UncompressedContent> open(FileId id, Runnable closing) {
+    Optional<UncompressedContent> open(FileId id, Runnable onClose) {
         Optional<Volume> volume = store.volume(id.volume());
-        Optional<CodedVolume> shards = volume.isPresent() ? Optional.empty() : coded.volume(id.volume());
+        Optional<ErasureCodedVolume> shards = volume.isPresent() ? Optional.empty() : ecVolumes.volume(id.volume());
         Optional<UncompressedContent> content = Optional.empty();
         try {
-            if (volume.isPresent()) content = open(volume.get(), id, closing);
-            else if (shards.isPresent()) content = open(shards.get(), id, closing);
+            if (volume.isPresent()) content = open(volume.get(), id, onClose);
+            else if (shards.isPresent()) content = open(shards.get(), id, onClose);
         } catch (HttpException busy) {
             LOG.debug("{}: {}", id, busy.reason());
         } catch (IOException failed) {
             failed(id, failed);
         } finally {
-            if (content.isEmpty()) closing.run();
+            if (content.isEmpty()) onClose.run();
         }
         return content;
     }
 
-    private Optional<UncompressedContent> open(Volume volume, FileId id, Runnable closing) throws IOException {
+    private Optional<UncompressedContent> open(Volume volume, FileId id, Runnable onClose) throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
-        return open(needle, id, new DiskThreadPool(store.diskExecutor(volume)), closing);
+        return open(needle, id, new DiskThreadPool(store.diskExecutor(volume)), onClose);
     }
 
-    private Optional<UncompressedContent> open(CodedVolume volume, FileId id, Runnable closing) throws IOException {
-        DiskThreadPool here = new DiskThreadPool(Runnable::run);
+    private Optional<UncompressedContent> open(ErasureCodedVolume volume, FileId id, Runnable onClose) throws IOException {
+        DiskThreadPool sameThread = new DiskThreadPool(Runnable::run);
         try {
             Optional<FoundNeedle> found = volume.find(id.key());
-            return found.isPresent() ? open(found.get(), id, here, closing) : Optional.empty();
-        } catch (DamagedRecordException | DamagedDataException damaged) {
-            failed(id, damaged);
-            Optional<FoundNeedle> rebuilt = volume.findRebuilt(id.key());
-            return rebuilt.isPresent() ? open(rebuilt.get(), id, here, closing) : Optional.empty();
+            return found.isPresent() ? open(found.get(), id, sameThread, onClose) : Optional.empty();
+        } catch (CorruptRecordException | CorruptDataException corrupt) {
+            failed(id, corrupt);
+            Optional<FoundNeedle> rebuilt = volume.findReconstructed(id.key());
+            return rebuilt.isPresent() ? open(rebuilt.get(), id, sameThread, onClose) : Optional.empty();
         }
     }
 
@@ -86,7 +86,7 @@ final class OpenRecords {
      *
      * @param needle closed along with the content, or immediately if no content is returned
      */
-    private Optional<UncompressedContent> open(FoundNeedle needle, FileId id, DiskThreadPool disk, Runnable closing) throws IOException {
+    private Optional<UncompressedContent> open(FoundNeedle needle, FileId id, DiskThreadPool disk, Runnable onClose) throws IOException {
         if (needle.isEmpty()) {
             needle.close();
             return Optional.empty();
@@ -94,9 +94,9 @@ final class OpenRecords {
         NeedleContent file = RecordReads.open(needle, NeedleReads.WHOLE_RECORD_BYTES, disk, buffers, () -> { });
         boolean isOpen = false;
         try {
-            if (!isServed(file.metadata(), id)) return Optional.empty();
-            if (file.bytes() <= VERIFIED_FIRST_BYTES) file.verify();
-            UncompressedContent content = file.isGzip() ? new PackedContent(file, closing) : new PlainContent(file, closing);
+            if (!isServable(file.metadata(), id)) return Optional.empty();
+            if (file.bytes() <= MAX_EAGER_VERIFY_BYTES) file.verify();
+            UncompressedContent content = file.isGzip() ? new GzippedContent(file, onClose) : new PlainContent(file, onClose);
             isOpen = true;
             return Optional.of(content);
         } finally {
@@ -105,7 +105,7 @@ final class OpenRecords {
     }
 
     /** Returns whether the record belongs to this file id and holds its data directly. */
-    boolean isServed(NeedleMetadata record, FileId id) {
+    boolean isServable(NeedleMetadata record, FileId id) {
         return record.hasCookie(id.cookie()) && !record.isManifest()
                 && !record.isExpired(EpochNanos.now(clock));
     }
@@ -122,20 +122,20 @@ final class OpenRecords {
         }
         try (NeedleContent file = RecordReads.open(
                 needle, NeedleReads.WHOLE_RECORD_BYTES, new DiskThreadPool(store.diskExecutor(volume)), buffers, () -> { })) {
-            return isServed(file.metadata(), id);
+            return isServable(file.metadata(), id);
         }
     }
 
     /** Counts and logs a failed read, and requests repair of a corrupt record from another replica. */
     void failed(FileId id, IOException reason) {
         metrics.readFailed();
-        if (isDamage(reason)) metrics.damagedRecord();
+        if (isCorruption(reason)) metrics.corruptRecord();
         LOG.error("failed to read {}: {}", id, reason.getMessage());
         Optional<Volume> volume = store.volume(id.volume());
-        if (isDamage(reason) && volume.isPresent() && volume.get().placement().copies() > 1) healing.request(id.volume(), id.key());
+        if (isCorruption(reason) && volume.isPresent() && volume.get().placement().replicaCount() > 1) healing.request(id.volume(), id.key());
     }
 
-    private static boolean isDamage(IOException failure) {
-        return failure instanceof DamagedRecordException || failure instanceof DamagedDataException;
+    private static boolean isCorruption(IOException failure) {
+        return failure instanceof CorruptRecordException || failure instanceof CorruptDataException;
     }
 }

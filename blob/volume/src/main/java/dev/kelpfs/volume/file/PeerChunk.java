@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
  * @param bytes the chunk length according to the manifest
  */
 record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) implements ContentSource {
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
 
     @Override
     public byte[] peek(long from, int count) throws IOException, InterruptedException {
@@ -30,12 +30,12 @@ record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) imp
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         if (count == 0) return;
         try (InputStream in = peers.open(id, from, count, bytes, path)) {
-            byte[] piece = new byte[PIECE_BYTES];
-            for (long left = count; left > 0; ) {
-                int got = in.read(piece, 0, (int) Math.min(piece.length, left));
-                if (got < 0) throw new EOFException("chunk " + id + " is truncated: " + left + " bytes missing");
-                sink.write(ByteBuffer.wrap(piece, 0, got));
-                left -= got;
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (long remaining = count; remaining > 0; ) {
+                int bytesRead = in.read(buffer, 0, (int) Math.min(buffer.length, remaining));
+                if (bytesRead < 0) throw new EOFException("chunk " + id + " is truncated: " + remaining + " bytes missing");
+                sink.write(ByteBuffer.wrap(buffer, 0, bytesRead));
+                remaining -= bytesRead;
             }
         }
     }

@@ -9,7 +9,7 @@ import java.io.InputStream;
  *
  * @param onClose runs when the content is closed
  */
-record PlainContent(NeedleContent file, Runnable closing) implements UncompressedContent {
+record PlainContent(NeedleContent file, Runnable onClose) implements UncompressedContent {
     @Override
     public long writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         long sent = Math.clamp(file.bytes() - from, 0, count);
@@ -25,6 +25,6 @@ record PlainContent(NeedleContent file, Runnable closing) implements Uncompresse
     @Override
     public void close() {
         file.close();
-        closing.run();
+        onClose.run();
     }
 }

@@ -36,7 +36,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
     /**
      * Smaller files are never compressed: that would save less than a disk page and take as long as storing the file.
      */
-    private static final int MIN_SHRINKING_BYTES = 2 << 10;
+    private static final int MIN_COMPRESS_BYTES = 2 << 10;
 
     /** Wraps data that is owned by the upload and needs no cleanup. */
     private PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, String md5) {
@@ -56,7 +56,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         if (replicate && file.head().expectedMd5().isEmpty()) return Optional.of(ofReplica(file));
         if (file.head().compressed()) return smallCompressedByClient(file);
         if (rotation.appliesTo(file)) return Optional.empty();
-        if (replicate || !mayShrink(upload)) return Optional.of(unchanged(file));
+        if (replicate || !isCompressible(upload)) return Optional.of(unchanged(file));
         return file.bytes() <= SmallGzip.MAX_BYTES ? Optional.of(compressed(unchanged(file))) : Optional.empty();
     }
 
@@ -75,18 +75,18 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         // Length and MD5 are those of the received data, not of the rotated image.
         if (rotation.appliesTo(file)) {
             return rotation.apply(file)
-                    .map(upright -> new PreparedFile(
-                            List.of(ByteBuffer.wrap(upright.bytes())), false, plain.plainBytes, plain.md5, upright.onClose()))
+                    .map(rotated -> new PreparedFile(
+                            List.of(ByteBuffer.wrap(rotated.bytes())), false, plain.plainBytes, plain.md5, rotated.onClose()))
                     .orElse(plain);
         }
-        return replicate || !mayShrink(upload) ? plain : compressed(plain);
+        return replicate || !isCompressible(upload) ? plain : compressed(plain);
     }
 
     /** Returns the file gzipped if that makes it smaller, otherwise unchanged. */
     private static PreparedFile compressed(PreparedFile plain) {
-        Optional<List<ByteBuffer>> packed =
+        Optional<List<ByteBuffer>> gzipped =
                 plain.plainBytes <= SmallGzip.MAX_BYTES ? SmallGzip.compress(plain.data).map(List::of) : Gzip.compress(plain.data);
-        return packed.map(data -> new PreparedFile(data, true, plain.plainBytes, plain.md5)).orElse(plain);
+        return gzipped.map(data -> new PreparedFile(data, true, plain.plainBytes, plain.md5)).orElse(plain);
     }
 
     @Override
@@ -103,25 +103,25 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
     }
 
     private static PreparedFile unchanged(UploadedFile upload) {
-        return new PreparedFile(upload.data(), false, upload.bytes(), checked(upload, upload.data()));
+        return new PreparedFile(upload.data(), false, upload.bytes(), verifyMd5(upload, upload.data()));
     }
 
-    private static boolean mayShrink(NeedleUpload upload) {
-        if (upload.isEncodedForClients() || upload.file().bytes() < MIN_SHRINKING_BYTES) return false;
-        String given = upload.file().head().mime();
-        String type = given.isEmpty() ? ContentSniffer.sniff(upload.file().start(ContentSniffer.BYTES)) : given;
+    private static boolean isCompressible(NeedleUpload upload) {
+        if (upload.isEncodedForClients() || upload.file().bytes() < MIN_COMPRESS_BYTES) return false;
+        String declaredType = upload.file().head().mime();
+        String type = declaredType.isEmpty() ? ContentSniffer.sniff(upload.file().start(ContentSniffer.BYTES)) : declaredType;
         return Gzip.isCompressibleType(type);
     }
 
     /** Prepares a small client-compressed file. Returns empty if the data is large or not in the common gzip format. */
     private static Optional<PreparedFile> smallCompressedByClient(UploadedFile upload) {
         if (upload.bytes() > SmallGzip.MAX_BYTES) return Optional.empty();
-        ByteBuf packed = Unpooled.wrappedBuffer(upload.data().toArray(ByteBuffer[]::new));
-        Optional<ByteBuf> plain = SmallGzip.inflate(packed, UnpooledByteBufAllocator.DEFAULT);
+        ByteBuf gzipped = Unpooled.wrappedBuffer(upload.data().toArray(ByteBuffer[]::new));
+        Optional<ByteBuf> plain = SmallGzip.inflate(gzipped, UnpooledByteBufAllocator.DEFAULT);
         if (plain.isEmpty()) return Optional.empty();
         try {
             int bytes = plain.get().readableBytes();
-            String md5 = checked(upload, List.of(plain.get().nioBuffer()));
+            String md5 = verifyMd5(upload, List.of(plain.get().nioBuffer()));
             return Optional.of(new PreparedFile(upload.data(), true, bytes, md5));
         } finally {
             plain.get().release();
@@ -134,9 +134,9 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         long plainBytes = 0;
         byte[] copy = new byte[COPY_BYTES];
         try (InputStream plain = new GZIPInputStream(upload.stream(), COPY_BYTES)) {
-            for (int got = plain.read(copy); got >= 0; got = plain.read(copy)) {
-                digest.update(copy, 0, got);
-                plainBytes += got;
+            for (int bytesRead = plain.read(copy); bytesRead >= 0; bytesRead = plain.read(copy)) {
+                digest.update(copy, 0, bytesRead);
+                plainBytes += bytesRead;
                 if (plainBytes > Gzip.MAX_PLAIN_BYTES) {
                     throw new HttpException(400, "gzip data inflates to more than " + Gzip.MAX_PLAIN_BYTES + " bytes, which is too large for one file; split it");
                 }
@@ -146,14 +146,14 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         } catch (IOException notGzip) {
             throw new HttpException(400, "Content-Encoding is gzip but the body is not valid gzip (" + notGzip.getMessage() + "); nothing was stored; remove the header or compress the body");
         }
-        return new PreparedFile(upload.data(), true, plainBytes, checked(upload, digest.digest()));
+        return new PreparedFile(upload.data(), true, plainBytes, verifyMd5(upload, digest.digest()));
     }
 
-    private static String checked(UploadedFile upload, List<ByteBuffer> plain) {
-        return upload.head().expectedMd5().isEmpty() ? "" : checked(upload, md5(plain));
+    private static String verifyMd5(UploadedFile upload, List<ByteBuffer> plain) {
+        return upload.head().expectedMd5().isEmpty() ? "" : verifyMd5(upload, md5(plain));
     }
 
-    private static String checked(UploadedFile upload, byte[] md5) {
+    private static String verifyMd5(UploadedFile upload, byte[] md5) {
         if (upload.head().expectedMd5().isEmpty()) return "";
         String found = Base64.getEncoder().encodeToString(md5);
         if (!found.equals(upload.head().expectedMd5())) {

@@ -27,10 +27,10 @@ import java.util.Set;
 final class ProxiedRead {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REDIRECTS = 3;
-    private static final int FIRST_REFUSAL = 400;
+    private static final int MIN_ERROR_STATUS = 400;
 
     /** Hop-by-hop headers and headers that each server sets itself, in lower case. */
-    private static final Set<String> NOT_PASSED_ON = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
+    private static final Set<String> UNFORWARDED_HEADERS = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
             "upgrade", "transfer-encoding", "content-length", "host", "expect", "date", "server");
 
     private final PeerClient peers;
@@ -44,8 +44,8 @@ final class ProxiedRead {
      *
      * @throws IOException if the server does not respond or does not have the volume
      */
-    Response fetch(Request request, String holder) throws IOException, InterruptedException {
-        return open(request, holder).passedOn(request, ProxiedRead::isForwarded);
+    Response fetch(Request request, String server) throws IOException, InterruptedException {
+        return open(request, server).relay(request, ProxiedRead::isForwarded);
     }
 
     /**
@@ -53,23 +53,23 @@ final class ProxiedRead {
      *
      * @throws IOException if the server does not respond or does not have the volume
      */
-    Optional<Response> fetchUnlessRefused(Request request, String holder) throws IOException, InterruptedException {
-        PeerResponse answer = open(request, holder);
-        if (answer.status() < FIRST_REFUSAL) return Optional.of(answer.passedOn(request, ProxiedRead::isForwarded));
-        answer.close();
+    Optional<Response> fetchIfSuccessful(Request request, String server) throws IOException, InterruptedException {
+        PeerResponse peerResponse = open(request, server);
+        if (peerResponse.status() < MIN_ERROR_STATUS) return Optional.of(peerResponse.relay(request, ProxiedRead::isForwarded));
+        peerResponse.close();
         return Optional.empty();
     }
 
     /** Converts another server's response to a forwarded write into a response for the client. */
-    static Response passedOn(PeerOutcome.Responded answer) {
-        Response response = Response.of(answer.status());
-        for (Map.Entry<String, String> header : answer.headers()) {
+    static Response relay(PeerOutcome.Responded peerResponse) {
+        Response response = Response.of(peerResponse.status());
+        for (Map.Entry<String, String> header : peerResponse.headers()) {
             if (isForwarded(header.getKey())) response.addHeader(header.getKey(), header.getValue());
         }
-        return response.body(answer.body());
+        return response.body(peerResponse.body());
     }
 
-    private PeerResponse open(Request request, String holder) throws IOException, InterruptedException {
+    private PeerResponse open(Request request, String server) throws IOException, InterruptedException {
         String query = request.rawQuery().isEmpty() ? "" : request.rawQuery() + "&";
         String target = request.rawPath() + "?" + query + ForwardedRequest.PARAMETER;
         List<String> headers = new ArrayList<>();
@@ -78,21 +78,21 @@ final class ProxiedRead {
             headers.add(header.getKey());
             headers.add(header.getValue());
         }
-        PeerRequest asked = new PeerRequest(HttpMethod.GET, holder, target, headers, List.of(), TIMEOUT);
+        PeerRequest peerRequest = new PeerRequest(HttpMethod.GET, server, target, headers, List.of(), TIMEOUT);
         for (int hops = 0; ; hops++) {
-            PeerResponse answer = peers.open(asked);
-            String location = answer.headers().get(HttpHeaderNames.LOCATION);
-            boolean redirect = answer.status() > 300 && answer.status() < 400 && location != null;
-            boolean isThere = !ForwardedRequest.isVolumeAbsent(answer.headers());
-            if (isThere && (!redirect || hops == MAX_REDIRECTS || !location.startsWith(peers.scheme()))) return answer;
-            answer.close();
-            if (!isThere) throw new IOException(holder + " does not have the volume");
+            PeerResponse peerResponse = peers.open(peerRequest);
+            String location = peerResponse.headers().get(HttpHeaderNames.LOCATION);
+            boolean redirect = peerResponse.status() > 300 && peerResponse.status() < 400 && location != null;
+            boolean hasVolume = !ForwardedRequest.isVolumeAbsent(peerResponse.headers());
+            if (hasVolume && (!redirect || hops == MAX_REDIRECTS || !location.startsWith(peers.scheme()))) return peerResponse;
+            peerResponse.close();
+            if (!hasVolume) throw new IOException(server + " does not have the volume");
             PeerRequest next = PeerRequest.get(location);
-            asked = new PeerRequest(HttpMethod.GET, next.peer(), next.target(), headers, List.of(), TIMEOUT);
+            peerRequest = new PeerRequest(HttpMethod.GET, next.peer(), next.target(), headers, List.of(), TIMEOUT);
         }
     }
 
     private static boolean isForwarded(CharSequence name) {
-        return Response.isHeaderName(name) && !NOT_PASSED_ON.contains(name.toString().toLowerCase(Locale.ROOT));
+        return Response.isHeaderName(name) && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 }

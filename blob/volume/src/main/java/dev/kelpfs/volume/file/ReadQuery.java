@@ -14,7 +14,7 @@ import dev.kelpfs.volume.replication.ForwardedRequest;
  * @param rawManifest {@code cm=false}: serve the manifest of a chunked file instead of its content
  * @param resize how to resize the file if it is an image
  */
-record ReadQuery(ResponseOptions response, boolean readDeleted, boolean manifestItself, ResizeRequest resize) {
+record ReadQuery(ResponseOptions response, boolean readDeleted, boolean rawManifest, ResizeRequest resize) {
     /** A read without parameters. */
     static final ReadQuery PLAIN = new ReadQuery(ResponseOptions.NONE, false, false, ResizeRequest.NONE);
 

@@ -24,16 +24,16 @@ final class RecordAppender {
      */
     private static final long MAX_LOOP_NANOS = 5_000_000;
 
-    private static final int SERVER_FAULT = 500;
+    private static final int INTERNAL_SERVER_ERROR = 500;
 
     private final Ticker ticker;
     private final VolumeMetrics metrics;
-    private final RedactedErrors reasons;
+    private final RedactedErrors redactor;
 
     RecordAppender(FileServices services) {
         this.ticker = services.environment().ticker();
         this.metrics = services.metrics();
-        this.reasons = services.reasons();
+        this.redactor = services.reasons();
     }
 
     /** A write that starts on an event loop. */
@@ -81,7 +81,7 @@ final class RecordAppender {
         try {
             result = append.volume().tryAppend(append.record());
         } catch (IOException failed) {
-            append.failed(refused(String.valueOf(failed.getMessage())));
+            append.failed(writeFailure(String.valueOf(failed.getMessage())));
             return;
         } catch (RuntimeException bug) {
             append.failed(bug);
@@ -96,7 +96,7 @@ final class RecordAppender {
         } else {
             metrics.localWrite(elapsed);
             if (isStored(result)) append.stored(result);
-            else append.failed(refusal(result, append.id()));
+            else append.failed(rejection(result, append.id()));
         }
     }
 
@@ -112,10 +112,10 @@ final class RecordAppender {
         try {
             result = volume.append(record, durability);
         } catch (IOException failed) {
-            throw refused(String.valueOf(failed.getMessage()));
+            throw writeFailure(String.valueOf(failed.getMessage()));
         }
         metrics.localWrite(ticker.nanos() - startNanos);
-        if (!isStored(result)) throw refusal(result, id);
+        if (!isStored(result)) throw rejection(result, id);
         return result;
     }
 
@@ -123,24 +123,24 @@ final class RecordAppender {
      * Like {@link #append}, but writes a small record on the calling thread if the volume lock becomes free quickly,
      * which is faster than a handoff to a disk thread.
      */
-    AppendResult appendSoon(Volume volume, FileId id, NeedleDraft record, Durability durability) {
-        boolean isQuick =
+    AppendResult appendPreferInline(Volume volume, FileId id, NeedleDraft record, Durability durability) {
+        boolean tryInline =
                 durability == Durability.PROCESS_DEATH && !volume.alwaysSyncs() && record.dataBytes() <= Volume.INLINE_RECORD_BYTES;
         long startNanos = ticker.nanos();
-        while (isQuick) {
+        while (tryInline) {
             AppendResult result;
             try {
                 result = volume.tryAppend(record);
             } catch (IOException failed) {
-                throw refused(String.valueOf(failed.getMessage()));
+                throw writeFailure(String.valueOf(failed.getMessage()));
             }
             long elapsed = ticker.nanos() - startNanos;
             if (!(result instanceof AppendResult.Busy)) {
                 metrics.localWrite(elapsed);
-                if (!isStored(result)) throw refusal(result, id);
+                if (!isStored(result)) throw rejection(result, id);
                 return result;
             }
-            isQuick = elapsed < MAX_LOOP_NANOS;
+            tryInline = elapsed < MAX_LOOP_NANOS;
             Thread.yield();
         }
         return append(volume, id, record, durability);
@@ -150,21 +150,21 @@ final class RecordAppender {
         return result instanceof AppendResult.Stored || result instanceof AppendResult.Unchanged;
     }
 
-    private HttpException refusal(AppendResult result, FileId id) {
+    private HttpException rejection(AppendResult result, FileId id) {
         return switch (result) {
             case AppendResult.Busy _ -> new HttpException(503, "too many pending writes for this disk; try again");
-            case AppendResult.WrongCookie _ -> refused("mismatching cookie " + id.cookie() + ": the key belongs to another file; request a new file id from a master");
-            case AppendResult.ReadOnly(var reason) -> refused("volume " + id.volume() + " is read only: " + reason);
-            case AppendResult.VolumeFull(var detail) -> refused("volume " + id.volume() + " is full: " + detail);
-            case AppendResult.DiskFull(var detail) -> refused(detail);
-            case AppendResult.Unmounted _ -> refused("volume " + id.volume() + " was just unmounted");
+            case AppendResult.WrongCookie _ -> writeFailure("mismatching cookie " + id.cookie() + ": the key belongs to another file; request a new file id from a master");
+            case AppendResult.ReadOnly(var reason) -> writeFailure("volume " + id.volume() + " is read only: " + reason);
+            case AppendResult.VolumeFull(var detail) -> writeFailure("volume " + id.volume() + " is full: " + detail);
+            case AppendResult.DiskFull(var detail) -> writeFailure(detail);
+            case AppendResult.Unmounted _ -> writeFailure("volume " + id.volume() + " was just unmounted");
             case AppendResult.Stored _, AppendResult.Unchanged _ -> throw new IllegalArgumentException(result + " is not a rejection");
         };
     }
 
     /** Counts a failed write and creates its error, with local directory names redacted. */
-    HttpException refused(String reason) {
+    HttpException writeFailure(String reason) {
         metrics.writeFailed();
-        return new HttpException(SERVER_FAULT, "failed to write to local disk: " + reasons.of(reason));
+        return new HttpException(INTERNAL_SERVER_ERROR, "failed to write to local disk: " + redactor.of(reason));
     }
 }

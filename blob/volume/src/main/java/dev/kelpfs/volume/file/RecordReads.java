@@ -43,7 +43,7 @@ final class RecordReads {
      *
      * @param needle closed by this method
      */
-    void read(Exchange exchange, Volume volume, FoundNeedle needle, Receiver then) {
+    void read(Exchange exchange, Volume volume, FoundNeedle needle, Receiver receiver) {
         int bytes = (int) needle.recordBytes();
         ByteBuf record = buffer(exchange, needle, bytes);
         ByteBuffer target = record.nioBuffer(0, bytes);
@@ -52,20 +52,20 @@ final class RecordReads {
             complete = needle.readNow(target);
         } catch (IOException failed) {
             release(needle, record);
-            then.failed(failed);
+            receiver.failed(failed);
             return;
         }
         if (complete) {
-            parse(needle, record, target, then);
+            parse(needle, record, target, receiver);
             return;
         }
         Executor disk = store.diskExecutor(volume);
         diskReads.fetch(new DiskReads.PendingRead(exchange, disk, needle, record, target, failure -> {
             if (failure == null) {
-                parse(needle, record, target, then);
+                parse(needle, record, target, receiver);
             } else {
                 release(needle, record);
-                then.failed(failure);
+                receiver.failed(failure);
             }
         }));
     }
@@ -80,19 +80,19 @@ final class RecordReads {
         }
     }
 
-    private static void parse(FoundNeedle needle, ByteBuf record, ByteBuffer target, Receiver then) {
+    private static void parse(FoundNeedle needle, ByteBuf record, ByteBuffer target, Receiver receiver) {
         NeedleRecord parsed = null;
-        IOException damage = null;
+        IOException corruption = null;
         try {
             parsed = needle.parse(target);
-        } catch (IOException damaged) {
-            damage = damaged;
+        } catch (IOException corrupt) {
+            corruption = corrupt;
         } finally {
             needle.close();
             if (parsed == null) record.release();
         }
-        if (parsed == null) then.failed(Objects.requireNonNull(damage));
-        else then.read(parsed.metadata(), record.slice(parsed.dataAt(), parsed.dataBytes()));
+        if (parsed == null) receiver.failed(Objects.requireNonNull(corruption));
+        else receiver.read(parsed.metadata(), record.slice(parsed.dataAt(), parsed.dataBytes()));
     }
 
     /**
@@ -102,27 +102,27 @@ final class RecordReads {
      * @param wholeBytes records up to this size are read eagerly; larger ones are streamed
      * @param onClose runs once, when the content is closed or on failure
      */
-    static NeedleContent open(FoundNeedle needle, int wholeBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable closing)
+    static NeedleContent open(FoundNeedle needle, int wholeBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
             throws IOException {
         boolean isOpen = false;
         try {
-            NeedleContent content = needle.recordBytes() <= wholeBytes ? whole(needle, disk, buffers, closing)
-                    : new NeedleStream(needle, disk.call(needle::readMetadata), disk, buffers, closing);
+            NeedleContent content = needle.recordBytes() <= wholeBytes ? readFully(needle, disk, buffers, onClose)
+                    : new NeedleStream(needle, disk.call(needle::readMetadata), disk, buffers, onClose);
             isOpen = true;
             return content;
         } finally {
             if (!isOpen) {
                 needle.close();
-                closing.run();
+                onClose.run();
             }
         }
     }
 
-    private static BufferedData whole(FoundNeedle needle, DiskThreadPool disk, ByteBufAllocator buffers, Runnable closing)
+    private static BufferedData readFully(FoundNeedle needle, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
             throws IOException {
         int bytes = (int) needle.recordBytes();
         ByteBuf record = buffers.directBuffer(bytes, bytes);
-        boolean isKept = false;
+        boolean retained = false;
         try {
             ByteBuffer target = record.nioBuffer(0, bytes);
             if (!needle.readNow(target)) {
@@ -132,11 +132,11 @@ final class RecordReads {
                 });
             }
             NeedleRecord parsed = needle.parse(target);
-            isKept = true;
+            retained = true;
             needle.close();
-            return new BufferedData(parsed.metadata(), record.slice(parsed.dataAt(), parsed.dataBytes()), closing);
+            return new BufferedData(parsed.metadata(), record.slice(parsed.dataAt(), parsed.dataBytes()), onClose);
         } finally {
-            if (!isKept) record.release();
+            if (!retained) record.release();
         }
     }
 

@@ -53,33 +53,33 @@ final class RemoteReads {
 
     void read(Exchange exchange, VolumeId volume) {
         Request request = exchange.request();
-        if (ForwardedRequest.is(request)) exchange.respond(ForwardedRequest.volumeIsAbsent());
+        if (ForwardedRequest.isForwarded(request)) exchange.respond(ForwardedRequest.volumeAbsentResponse());
         else if (mode == ReadMode.LOCAL) exchange.respond(notFound(volume, "which serves only local volumes (-readMode=local)"));
-        else exchange.offload(slow -> respond(slow, volume));
+        else exchange.offload(offloaded -> respond(offloaded, volume));
     }
 
     /**
      * Reads a file from another replica because this server is overloaded. Returns empty if the file must be read
      * locally: no other server is known or responds, or the request was already forwarded. Blocks.
      */
-    Optional<Response> readAnotherCopy(Request request, VolumeId volume) throws InterruptedException {
-        if (ForwardedRequest.is(request)) return Optional.empty();
-        List<String> holders = others(locations.locate(volume));
-        if (holders.isEmpty()) return Optional.empty();
-        if (mode == ReadMode.PROXY) return fetched(request, volume, holders);
+    Optional<Response> readFromOtherReplica(Request request, VolumeId volume) throws InterruptedException {
+        if (ForwardedRequest.isForwarded(request)) return Optional.empty();
+        List<String> servers = otherServers(locations.locate(volume));
+        if (servers.isEmpty()) return Optional.empty();
+        if (mode == ReadMode.PROXY) return proxyFromAny(request, volume, servers);
         metrics.remoteRead("readRedirectRequest");
-        return Optional.of(redirect(request, holders.getFirst()));
+        return Optional.of(redirect(request, servers.getFirst()));
     }
 
     /**
      * Reads a file from another replica because the local record is unreadable. Ignores the read mode, since the volume
      * is on this server. Returns empty if no other replica has the file or the request was already forwarded. Blocks.
      */
-    Optional<Response> readIntactCopy(Request request, VolumeId volume) throws InterruptedException {
-        if (ForwardedRequest.is(request)) return Optional.empty();
-        for (String holder : others(locations.locate(volume))) {
+    Optional<Response> readFromIntactReplica(Request request, VolumeId volume) throws InterruptedException {
+        if (ForwardedRequest.isForwarded(request)) return Optional.empty();
+        for (String server : otherServers(locations.locate(volume))) {
             try {
-                Optional<Response> intact = proxy.fetchUnlessRefused(request, holder);
+                Optional<Response> intact = proxy.fetchIfSuccessful(request, server);
                 if (intact.isPresent()) return intact;
             } catch (IOException failed) {
                 LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), failed.getMessage());
@@ -95,37 +95,37 @@ final class RemoteReads {
         if (located instanceof LocationResult.Unknown(var reason) && locations != ReplicaLocator.WITHOUT_MASTER) {
             throw new HttpException(503, "volume " + volume + " is not on this server, and its location lookup failed: " + reason);
         }
-        List<String> holders = others(located);
-        if (!holders.isEmpty() && mode == ReadMode.PROXY) {
-            Optional<Response> reply = fetched(request, volume, holders);
+        List<String> servers = otherServers(located);
+        if (!servers.isEmpty() && mode == ReadMode.PROXY) {
+            Optional<Response> reply = proxyFromAny(request, volume, servers);
             // The volume may have moved since the last lookup, so look it up again.
-            if (reply.isEmpty()) reply = fetched(request, volume, others(locations.locate(volume)));
-            return reply.orElseGet(() -> Response.error(500, "volume " + volume + " is not on this server, and none of its replicas responded: " + String.join(", ", holders)));
+            if (reply.isEmpty()) reply = proxyFromAny(request, volume, otherServers(locations.locate(volume)));
+            return reply.orElseGet(() -> Response.error(500, "volume " + volume + " is not on this server, and none of its replicas responded: " + String.join(", ", servers)));
         }
         metrics.remoteRead(mode == ReadMode.PROXY ? "readProxyRequest" : "readRedirectRequest");
-        if (!holders.isEmpty()) return redirect(request, holders.getFirst());
+        if (!servers.isEmpty()) return redirect(request, servers.getFirst());
         metrics.remoteRead("emptyReadProxyLocaction");
         return notFound(volume, locations == ReplicaLocator.WITHOUT_MASTER
                 ? "which has no master to query" : "and the master has no location for it");
     }
 
     /** Returns the other servers that host the volume, in random order. */
-    private List<String> others(LocationResult located) {
-        if (!(located instanceof LocationResult.At(var all))) return List.of();
-        String own = self.get();
-        List<String> holders = new ArrayList<>(all.stream().map(ReplicaLocation::url).filter(url -> !url.equals(own)).toList());
-        Collections.shuffle(holders, random);
-        return holders;
+    private List<String> otherServers(LocationResult located) {
+        if (!(located instanceof LocationResult.Found(var all))) return List.of();
+        String selfUrl = self.get();
+        List<String> servers = new ArrayList<>(all.stream().map(ReplicaLocation::url).filter(url -> !url.equals(selfUrl)).toList());
+        Collections.shuffle(servers, random);
+        return servers;
     }
 
-    private Optional<Response> fetched(Request request, VolumeId volume, List<String> holders) throws InterruptedException {
+    private Optional<Response> proxyFromAny(Request request, VolumeId volume, List<String> servers) throws InterruptedException {
         metrics.remoteRead("readProxyRequest");
-        for (String holder : holders) {
+        for (String server : servers) {
             try {
-                return Optional.of(proxy.fetch(request, holder));
+                return Optional.of(proxy.fetch(request, server));
             } catch (IOException failed) {
                 LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), failed.getMessage());
-                locations.forget(volume);
+                locations.invalidate(volume);
             }
         }
         metrics.remoteRead("failedReadProxyRequest");
@@ -133,9 +133,9 @@ final class RemoteReads {
     }
 
     /** Builds a redirect that preserves everything after the file id, such as an image size. */
-    private Response redirect(Request request, String holder) {
+    private Response redirect(Request request, String server) {
         String query = request.rawQuery().isEmpty() ? "" : request.rawQuery() + "&";
-        String target = scheme + holder + request.rawPath() + "?" + query + ForwardedRequest.PARAMETER;
+        String target = scheme + server + request.rawPath() + "?" + query + ForwardedRequest.PARAMETER;
         Response response = Response.of(301).header(HttpHeaderNames.LOCATION, target);
         if (HttpMethod.HEAD.equals(request.method())) return response;
         return response.header(HttpHeaderNames.CONTENT_TYPE, "text/html; charset=utf-8")

@@ -34,7 +34,7 @@ final class ReplicaReceiver implements MessageHandler {
     private static final int UNCHANGED = 204;
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
-    private static final int SERVER_FAULT = 500;
+    private static final int INTERNAL_SERVER_ERROR = 500;
     private static final int UNAVAILABLE = 503;
 
     private final Store store;
@@ -59,15 +59,15 @@ final class ReplicaReceiver implements MessageHandler {
         Write write;
         try {
             write = read(message, sender, now);
-        } catch (HttpException refused) {
-            respond(sender, now, new ReplicaResponse(refused.status(), refused.reason()));
+        } catch (HttpException rejected) {
+            respond(sender, now, new ReplicaResponse(rejected.status(), rejected.reason()));
             return;
         }
         appender.start(write);
     }
 
     /** Denies a write from a sender that is not on the white list. */
-    void refuse(Sender sender) {
+    void deny(Sender sender) {
         respond(sender, ticker.nanos(),
                 new ReplicaResponse(UNAUTHORIZED, "this address is not on the volume server's white list"));
     }
@@ -78,7 +78,7 @@ final class ReplicaReceiver implements MessageHandler {
             FileUrl url = FileUrl.ofUpload(write.rawPath());
             FileId id = url.id();
             tokens.require(write.token(), url);
-            Volume volume = store.volume(id.volume()).orElseThrow(() -> new HttpException(SERVER_FAULT,
+            Volume volume = store.volume(id.volume()).orElseThrow(() -> new HttpException(INTERNAL_SERVER_ERROR,
                     "volume " + id.volume() + " is not on this server; cannot store the replica"));
             NeedleDraft record = recordOf(id, write);
             if (record.dataBytes() > fileLimitBytes) throw UploadBuffers.overLimit(fileLimitBytes);
@@ -109,7 +109,7 @@ final class ReplicaReceiver implements MessageHandler {
         private final FileId id;
         private final Volume volume;
         private final Sender sender;
-        private final long sinceNanos;
+        private final long startNanos;
         /**
          * The record. Its data is backed by {@link #message} during the first attempt and by {@link #copy} afterwards.
          */
@@ -117,13 +117,13 @@ final class ReplicaReceiver implements MessageHandler {
         private final ByteBuf message;
         private @Nullable ByteBuf copy;
 
-        Write(FileId id, Volume volume, NeedleDraft record, ByteBuf message, Sender sender, long sinceNanos) {
+        Write(FileId id, Volume volume, NeedleDraft record, ByteBuf message, Sender sender, long startNanos) {
             this.id = id;
             this.volume = volume;
             this.record = record;
             this.message = message;
             this.sender = sender;
-            this.sinceNanos = sinceNanos;
+            this.startNanos = startNanos;
         }
 
         @Override
@@ -149,18 +149,18 @@ final class ReplicaReceiver implements MessageHandler {
         @Override
         public void retryLater(Runnable attempt) {
             if (!isSenderConnected()) return;
-            keepData();
+            retainData();
             sender.later(attempt);
         }
 
         @Override
         public void continueBlocking() {
             if (!isSenderConnected()) return;
-            keepData();
+            retainData();
             try {
                 sender.offload(this::appendAndRespond);
             } catch (RejectedExecutionException stopping) {
-                end(new ReplicaResponse(UNAVAILABLE, "server is shutting down"));
+                finish(new ReplicaResponse(UNAVAILABLE, "server is shutting down"));
             }
         }
 
@@ -184,31 +184,31 @@ final class ReplicaReceiver implements MessageHandler {
         }
 
         /** Copies the data, because the message buffer is reused once the first attempt returns. */
-        private void keepData() {
+        private void retainData() {
             if (copy != null) return;
-            ByteBuf kept = message.readerIndex(0).copy();
-            copy = kept;
-            record = recordOf(id, ReplicaWriteMessage.read(kept));
+            ByteBuf retained = message.readerIndex(0).copy();
+            copy = retained;
+            record = recordOf(id, ReplicaWriteMessage.read(retained));
         }
 
         @Override
         public void stored(AppendResult result) {
-            end(new ReplicaResponse(result instanceof AppendResult.Stored ? STORED : UNCHANGED, ""));
+            finish(new ReplicaResponse(result instanceof AppendResult.Stored ? STORED : UNCHANGED, ""));
         }
 
         @Override
         public void failed(RuntimeException reason) {
-            if (reason instanceof HttpException refusal) {
-                end(new ReplicaResponse(refusal.status(), refusal.reason()));
+            if (reason instanceof HttpException rejection) {
+                finish(new ReplicaResponse(rejection.status(), rejection.reason()));
                 return;
             }
             LOG.error("failed to store replica of {}", id, reason);
-            end(new ReplicaResponse(SERVER_FAULT, "unexpected error while storing the file; see that server's log"));
+            finish(new ReplicaResponse(INTERNAL_SERVER_ERROR, "unexpected error while storing the file; see that server's log"));
         }
 
-        private void end(ReplicaResponse response) {
+        private void finish(ReplicaResponse response) {
             release();
-            respond(sender, sinceNanos, response);
+            respond(sender, startNanos, response);
         }
 
         private void release() {
@@ -217,8 +217,8 @@ final class ReplicaReceiver implements MessageHandler {
         }
     }
 
-    private void respond(Sender sender, long sinceNanos, ReplicaResponse response) {
-        metrics.finished(RequestKind.POST, response.status(), ticker.nanos() - sinceNanos);
+    private void respond(Sender sender, long startNanos, ReplicaResponse response) {
+        metrics.finished(RequestKind.POST, response.status(), ticker.nanos() - startNanos);
         sender.respond(response::write);
     }
 }

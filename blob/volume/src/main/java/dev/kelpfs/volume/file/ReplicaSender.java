@@ -46,9 +46,9 @@ final class ReplicaSender {
     }
 
     /** Returns the servers hosting the other replicas, if their locations are cached. Safe to call on an event loop. */
-    Optional<List<String>> knownPeers(NeedleUpload upload) {
+    Optional<List<String>> cachedPeers(NeedleUpload upload) {
         Volume volume = upload.volume().orElseThrow();
-        return replicas.cachedPeers(volume.id(), volume.placement().copies());
+        return replicas.cachedPeers(volume.id(), volume.placement().replicaCount());
     }
 
     /**
@@ -58,13 +58,13 @@ final class ReplicaSender {
      *     must not be stored
      */
     List<String> peers(Volume volume) {
-        return require(replicas.peers(volume.id(), volume.placement().copies()));
+        return require(replicas.peers(volume.id(), volume.placement().replicaCount()));
     }
 
     private List<String> require(ReplicaPeers peers) {
         return switch (peers) {
-            case ReplicaPeers.At(var urls) -> urls;
-            case ReplicaPeers.Lacking(var reason) -> {
+            case ReplicaPeers.Available(var urls) -> urls;
+            case ReplicaPeers.Insufficient(var reason) -> {
                 metrics.replicationFailed();
                 throw new HttpException(500, reason);
             }
@@ -77,7 +77,7 @@ final class ReplicaSender {
         replicas.write(upload.id().volume(), replicaWrite(upload), peers, outcome -> {
             metrics.replicatedWrite(ticker.nanos() - start);
             switch (outcome) {
-                case ReplicationResult.Everywhere _ -> exchange.respond(reply);
+                case ReplicationResult.Replicated _ -> exchange.respond(reply);
                 case ReplicationResult.Failed(var reason) -> {
                     reply.release();
                     exchange.fail(failed(reason));
@@ -120,8 +120,8 @@ final class ReplicaSender {
         ForwardedChanges.Result result = replicas.forwarded().write(
                 upload.id().volume(), replicaWrite(upload), upload.request().rawQuery(), upload.file().head().expectedMd5());
         return switch (result) {
-            case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.passedOn(response);
-            case ForwardedChanges.Result.Nowhere(var reason) -> throw new HttpException(500, reason);
+            case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.relay(response);
+            case ForwardedChanges.Result.NotFound(var reason) -> throw new HttpException(500, reason);
             case ForwardedChanges.Result.Unreachable(var reason) -> throw new HttpException(500, reason);
         };
     }

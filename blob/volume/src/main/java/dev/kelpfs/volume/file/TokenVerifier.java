@@ -13,10 +13,10 @@ import java.time.Duration;
  * <p>Source: docs/protocol/configuration.md, Tokens.
  */
 record TokenVerifier(TokenKey key) {
-    private static final Duration LIFE = Duration.ofSeconds(60);
-    private static final String SOURCE = "a master returns a token in the Authorization header of /dir/assign and, for existing files," + " /dir/lookup?fileId=... (add &read=yes for reads); send that header with this request";
-    private static final String MISSING = "missing jwt, which this server requires; " + SOURCE;
-    private static final String WRONG = "wrong jwt: expired, issued for another file, or signed with a different key; " + SOURCE;
+    private static final Duration TOKEN_TTL = Duration.ofSeconds(60);
+    private static final String TOKEN_HINT = "a master returns a token in the Authorization header of /dir/assign and, for existing files," + " /dir/lookup?fileId=... (add &read=yes for reads); send that header with this request";
+    private static final String MISSING = "missing jwt, which this server requires; " + TOKEN_HINT;
+    private static final String INVALID = "wrong jwt: expired, issued for another file, or signed with a different key; " + TOKEN_HINT;
 
     /**
      * Verifies the token of an HTTP request.
@@ -30,7 +30,7 @@ record TokenVerifier(TokenKey key) {
     /** Verifies a token that did not arrive in an HTTP request. */
     void require(String token, FileUrl url) {
         if (key.admits(token, url.tokenSubject(), url.delta())) return;
-        throw new HttpException(401, token.isEmpty() ? MISSING : WRONG);
+        throw new HttpException(401, token.isEmpty() ? MISSING : INVALID);
     }
 
     /** Returns the request's token for forwarding to another server, or an empty string if none is required. */
@@ -40,6 +40,6 @@ record TokenVerifier(TokenKey key) {
 
     /** Issues a token for another file, for use in requests to other servers. */
     String issue(FileId id) {
-        return key.sign(id.toString(), LIFE);
+        return key.sign(id.toString(), TOKEN_TTL);
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  */
 final class UploadChecks {
-    private static final int NOT_BUILT = 501;
+    private static final int NOT_IMPLEMENTED = 501;
     private static final List<AsciiString> CONDITIONS =
             List.of(HttpHeaderNames.IF_MATCH, HttpHeaderNames.IF_NONE_MATCH, HttpHeaderNames.IF_UNMODIFIED_SINCE);
 
@@ -31,7 +31,7 @@ final class UploadChecks {
     static void requireNoConditions(Request request) {
         for (AsciiString condition : CONDITIONS) {
             if (request.headers().contains(condition)) {
-                throw new HttpException(NOT_BUILT, "volume servers support " + condition + " only on reads; nothing was changed; use a filer for conditional writes");
+                throw new HttpException(NOT_IMPLEMENTED, "volume servers support " + condition + " only on reads; nothing was changed; use a filer for conditional writes");
             }
         }
     }
@@ -48,9 +48,9 @@ final class UploadChecks {
         }
         if (volume.isEmpty() || request.rawQuery().isEmpty()) return;
         request.parameter("collection").filter(name -> !name.isEmpty() && !name.equals(volume.get().collection().text()))
-                .ifPresent(name -> refuse(volume.get(), "collection", name, volume.get().collection().text()));
+                .ifPresent(name -> reject(volume.get(), "collection", name, volume.get().collection().text()));
         request.parameter("replication").filter(name -> !name.isEmpty() && !isPlacement(name, volume.get().placement()))
-                .ifPresent(name -> refuse(volume.get(), "replication", name, volume.get().placement().toString()));
+                .ifPresent(name -> reject(volume.get(), "replication", name, volume.get().placement().toString()));
     }
 
     /**
@@ -58,11 +58,11 @@ final class UploadChecks {
      *
      * @throws HttpException 400 if the file would expire prematurely
      */
-    static void requireLasting(Request request, UploadQuery query, Volume volume) {
+    static void requireTtlWithinVolumeTtl(Request request, UploadQuery query, Volume volume) {
         Ttl limit = volume.ttl();
-        boolean isForEver = query.ttl().isNone() && !request.parameter("ttl").orElse("").isEmpty();
-        if (limit.isNone() || (!isForEver && query.ttl().duration().compareTo(limit.duration()) <= 0)) return;
-        String hint = isForEver ? "unlimited; nothing was stored; request a file id without a TTL from a master"
+        boolean neverExpires = query.ttl().isNone() && !request.parameter("ttl").orElse("").isEmpty();
+        if (limit.isNone() || (!neverExpires && query.ttl().duration().compareTo(limit.duration()) <= 0)) return;
+        String hint = neverExpires ? "unlimited; nothing was stored; request a file id without a TTL from a master"
                 : query.ttl() + "; nothing was stored; request a matching file id from a master: /dir/assign?ttl=" + query.ttl();
         throw new HttpException(400, "volume " + volume.id() + " and all its files expire after " + limit + ", but the requested TTL is " + hint);
     }
@@ -70,13 +70,13 @@ final class UploadChecks {
     private static boolean isPlacement(String text, ReplicaPlacement placement) {
         try {
             return ReplicaPlacement.parse(text).equals(placement);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException malformed) {
             return false;
         }
     }
 
-    private static void refuse(Volume volume, String parameter, String asked, String found) {
-        throw new HttpException(400, "volume " + volume.id() + " has " + parameter + " \"" + found + "\", not \"" + asked + "\"; nothing was stored; request a matching file id from a master: /dir/assign?" + parameter + "=" + asked);
+    private static void reject(Volume volume, String parameter, String requested, String actual) {
+        throw new HttpException(400, "volume " + volume.id() + " has " + parameter + " \"" + actual + "\", not \"" + requested + "\"; nothing was stored; request a matching file id from a master: /dir/assign?" + parameter + "=" + requested);
     }
 
     /**

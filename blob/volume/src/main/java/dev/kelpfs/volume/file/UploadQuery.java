@@ -62,7 +62,7 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
             long seconds = Long.parseLong(text);
             if (seconds > 0 && seconds <= LOW_40_BITS) return seconds;
             if (replicate) return Math.max(0, seconds) & LOW_40_BITS;
-        } catch (NumberFormatException noTime) {
+        } catch (NumberFormatException notANumber) {
             if (replicate) return 0;
         }
         throw new HttpException(400, "ts must be a modification time in seconds since the epoch (at least 1), got \"" + text + "\"; nothing was stored");
@@ -78,9 +78,9 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
         if (text.isEmpty()) return Ttl.NONE;
         try {
             return Ttl.parse(text);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException malformed) {
             if (replicate) return Ttl.NONE;
-            throw new HttpException(400, unreadable.getMessage() + "; nothing was stored");
+            throw new HttpException(400, malformed.getMessage() + "; nothing was stored");
         }
     }
 }

@@ -55,8 +55,8 @@ public final class CallResponses {
         try {
             work.call();
             return Optional.empty();
-        } catch (StatusException refused) {
-            return Optional.of(refused);
+        } catch (StatusException rejected) {
+            return Optional.of(rejected);
         } catch (ClientGoneException gone) {
             return Optional.of(Status.CANCELLED.withDescription(gone.getMessage()).asException());
         } catch (IOException disk) {

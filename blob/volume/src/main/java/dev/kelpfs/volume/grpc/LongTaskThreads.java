@@ -13,8 +13,8 @@ import java.util.concurrent.Semaphore;
  * calling virtual thread waits. Thread-safe.
  */
 public final class LongTaskThreads {
-    private final String what;
-    private final int mostAtOnce;
+    private final String taskName;
+    private final int maxConcurrent;
     private final Semaphore threads;
 
     /**
@@ -22,10 +22,10 @@ public final class LongTaskThreads {
      *
      * @param taskName plural name of the tasks, used in messages
      */
-    public LongTaskThreads(String what, int mostAtOnce) {
-        this.what = what;
-        this.mostAtOnce = mostAtOnce;
-        this.threads = new Semaphore(mostAtOnce);
+    public LongTaskThreads(String taskName, int maxConcurrent) {
+        this.taskName = taskName;
+        this.maxConcurrent = maxConcurrent;
+        this.threads = new Semaphore(maxConcurrent);
     }
 
     /**
@@ -49,11 +49,11 @@ public final class LongTaskThreads {
             while (true) {
                 try {
                     return task.get();
-                } catch (InterruptedException later) {
+                } catch (InterruptedException deferred) {
                     interrupted = true;
                 } catch (ExecutionException failed) {
                     if (failed.getCause() instanceof IOException disk) throw disk;
-                    if (failed.getCause() instanceof StatusException refused) throw refused;
+                    if (failed.getCause() instanceof StatusException rejected) throw rejected;
                     throw new IllegalStateException(threadName + " failed with an unexpected error", failed.getCause());
                 }
             }
@@ -81,7 +81,7 @@ public final class LongTaskThreads {
 
     private void acquire() throws StatusException {
         if (threads.tryAcquire()) return;
-        throw Status.RESOURCE_EXHAUSTED.withDescription(mostAtOnce + " " + what + " running; try again later").asException();
+        throw Status.RESOURCE_EXHAUSTED.withDescription(maxConcurrent + " " + taskName + " running; try again later").asException();
     }
 
     private void launch(String threadName, Runnable task) {

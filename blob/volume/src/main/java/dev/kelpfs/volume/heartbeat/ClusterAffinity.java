@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param cluster the cluster id; empty until a Kelp master has accepted this server
  * @param lastResponseNanos when a master of that cluster last responded, or the process start time
  */
-record ClusterAffinity(String cluster, long heardNanos) {
+record ClusterAffinity(String cluster, long lastResponseNanos) {
     /** How long all masters of this server's cluster must be unresponsive before it follows another cluster. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -26,7 +26,7 @@ record ClusterAffinity(String cluster, long heardNanos) {
          *
          * @param reason an explanation for operators; stable as long as the situation is unchanged
          */
-        record Refuse(String reason) implements Verdict {}
+        record Reject(String reason) implements Verdict {}
     }
 
     boolean isBound() {
@@ -49,13 +49,13 @@ record ClusterAffinity(String cluster, long heardNanos) {
      * @param configured whether the leader is one of the configured masters
      * @param file path of the cluster id file, used in the message
      */
-    Verdict decide(ServerAddress leader, String other, boolean given, String file, long nowNanos) {
-        String who = "master " + leader.http() + " leads cluster " + other + ", but this server belongs to cluster " + cluster;
-        if (!given) {
-            return new Verdict.Refuse(who + " and is not configured with that master; to move it to cluster " + other + ", stop it, remove " + file + " and restart it with that master's address");
+    Verdict decide(ServerAddress leader, String other, boolean configured, String file, long nowNanos) {
+        String mismatch = "master " + leader.http() + " leads cluster " + other + ", but this server belongs to cluster " + cluster;
+        if (!configured) {
+            return new Verdict.Reject(mismatch + " and is not configured with that master; to move it to cluster " + other + ", stop it, remove " + file + " and restart it with that master's address");
         }
-        if (nowNanos - heardNanos < TIMEOUT.toNanos()) {
-            return new Verdict.Refuse(who + "; it will switch once its own masters have been unresponsive for " + TIMEOUT.toSeconds() + " s; to move it now, stop it, remove " + file + " and restart it");
+        if (nowNanos - lastResponseNanos < TIMEOUT.toNanos()) {
+            return new Verdict.Reject(mismatch + "; it will switch once its own masters have been unresponsive for " + TIMEOUT.toSeconds() + " s; to move it now, stop it, remove " + file + " and restart it");
         }
         return new Verdict.Follow();
     }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeartbeatLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatLoop.class);
-    private static final Duration FAREWELL_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration DEREGISTER_TIMEOUT = Duration.ofSeconds(2);
 
     private final NodeIdentity node;
     private final Supplier<NodeSnapshot> snapshots;
@@ -32,12 +32,12 @@ public final class HeartbeatLoop implements AutoCloseable {
     private final Ticker ticker;
     private final HeartbeatEvents events;
     private final Consumer<String> fatal;
-    private final ReconnectPolicy first;
+    private final ReconnectPolicy initialPolicy;
     private final LeaderWatcher watcher;
     private final CountDownLatch finished = new CountDownLatch(1);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition stopAsked = lock.newCondition();
+    private final Condition wakeup = lock.newCondition();
     @GuardedBy("lock")
     private boolean stopping;
     /** The open stream, which may not have been accepted yet. */
@@ -54,7 +54,7 @@ public final class HeartbeatLoop implements AutoCloseable {
             List<ServerAddress> masters, KnownMasters known, NodeIdentity node, Supplier<NodeSnapshot> snapshots, RpcChannels channels,
             Ticker ticker, HeartbeatEvents events, Consumer<String> fatal) {
         this.watcher = new LeaderWatcher(masters, known, channels, ticker, new Leaders());
-        this.first = ReconnectPolicy.first(watcher.masters());
+        this.initialPolicy = ReconnectPolicy.initial(watcher.masters());
         this.node = node;
         this.snapshots = snapshots;
         this.channels = channels;
@@ -117,8 +117,8 @@ public final class HeartbeatLoop implements AutoCloseable {
      * Returns an operator-facing explanation of why another cluster's leader is currently rejected, or an empty string
      * if none is.
      */
-    public String refusal() {
-        return watcher.refusal();
+    public String rejection() {
+        return watcher.rejection();
     }
 
     private final class Leaders implements LeaderWatcher.Listener {
@@ -129,7 +129,7 @@ public final class HeartbeatLoop implements AutoCloseable {
             try {
                 if (current != null && current.isConnectedTo(leader)) return;
                 newLeader = Optional.of(leader);
-                stopAsked.signalAll();
+                wakeup.signalAll();
                 if (current != null) current.leaderIs(leader);
             } finally {
                 lock.unlock();
@@ -137,10 +137,10 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
 
         @Override
-        public void refused(ServerAddress master) {
+        public void rejected(ServerAddress master) {
             lock.lock();
             try {
-                if (current != null && current.isConnectedTo(master)) current.refuse("it belongs to another cluster");
+                if (current != null && current.isConnectedTo(master)) current.reject("it belongs to another cluster");
             } finally {
                 lock.unlock();
             }
@@ -154,14 +154,14 @@ public final class HeartbeatLoop implements AutoCloseable {
         try {
             stopping = true;
             watcher.close();
-            stopAsked.signalAll();
+            wakeup.signalAll();
             if (current != null) current.stop();
         } finally {
             lock.unlock();
         }
         try {
-            if (!finished.await(FAREWELL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("deregistration from the master timed out after {} s", FAREWELL_TIMEOUT.toSeconds());
+            if (!finished.await(DEREGISTER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("deregistration from the master timed out after {} s", DEREGISTER_TIMEOUT.toSeconds());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -170,29 +170,29 @@ public final class HeartbeatLoop implements AutoCloseable {
 
     private void run() {
         try {
-            ReconnectPolicy selector = first;
+            ReconnectPolicy selector = initialPolicy;
             boolean reported = false;
-            Optional<ServerAddress> named = Optional.empty();
+            Optional<ServerAddress> reportedLeader = Optional.empty();
             boolean unreachable = false;
-            int unanswered = 0;
+            int consecutiveTimeouts = 0;
             // During an election all masters reject heartbeats. They announce the new leader once elected, so there is
             // no need to retry more often.
-            while (pause(unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_WAIT : selector.waitFirst())) {
+            while (pause(unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_BACKOFF : selector.backoff())) {
                 unreachable = false;
                 Optional<ServerAddress> newer = takeNewLeader();
                 selector = selector.withSeeds(watcher.masters());
                 if (newer.isPresent()) selector = selector.withLeader(newer.get());
                 ServerAddress address = selector.address();
-                String refusal = watcher.refusalReason(address);
-                if (!refusal.isEmpty()) {
-                    boolean waitsLong = !selector.waitFirst().isZero();
+                String rejection = watcher.rejectionReason(address);
+                if (!rejection.isEmpty()) {
+                    boolean backingOff = !selector.backoff().isZero();
                     selector = selector.failed();
-                    if (waitsLong && !reported) LOG.warn("not sending heartbeats to master {}: {}; trying {} next", address, refusal, selector.address());
-                    reported |= waitsLong;
+                    if (backingOff && !reported) LOG.warn("not sending heartbeats to master {}: {}; trying {} next", address, rejection, selector.address());
+                    reported |= backingOff;
                     unreachable = true;
                     continue;
                 }
-                HeartbeatStream stream = open(address, ReconnectPolicy.responseTimeout(unanswered));
+                HeartbeatStream stream = open(address, ReconnectPolicy.responseTimeout(consecutiveTimeouts));
                 if (stream == null) return;
                 Ended ended = stream.run(() -> {
                     accepted(address);
@@ -201,23 +201,23 @@ public final class HeartbeatLoop implements AutoCloseable {
                 closed();
                 unreachable = !stream.wasAccepted() && (ended instanceof Ended.Lost || ended instanceof Ended.NoResponse);
                 if (stream.wasAccepted()) {
-                    unanswered = 0;
+                    consecutiveTimeouts = 0;
                     selector = selector.accepted();
                     reported = false;
-                    named = Optional.empty();
+                    reportedLeader = Optional.empty();
                     events.lost(address);
                 }
                 switch (ended) {
                     case Ended.Stopped _ -> {
                         return;
                     }
-                    case Ended.NamedLeader(var leader) -> {
+                    case Ended.Redirected(var leader) -> {
                         // During an election, masters may report the previous leader many times per second.
-                        if (!named.equals(Optional.of(leader))) LOG.info("master {} reports {} as the leader", address, leader);
-                        named = Optional.of(leader);
+                        if (!reportedLeader.equals(Optional.of(leader))) LOG.info("master {} reports {} as the leader", address, leader);
+                        reportedLeader = Optional.of(leader);
                         selector = selector.redirectedTo(leader);
                     }
-                    case Ended.DirectoriesTaken(var uuids) -> {
+                    case Ended.DuplicateDirectories(var uuids) -> {
                         selector = selector.duplicate();
                         LOG.error("master {} reports that another server is serving directories {}", address, uuids);
                         if (selector.mustStop()) {
@@ -226,14 +226,14 @@ public final class HeartbeatLoop implements AutoCloseable {
                         }
                     }
                     case Ended.NoResponse(var time) -> {
-                        unanswered++;
+                        consecutiveTimeouts++;
                         selector = selector.failed();
                         if (!reported) LOG.warn("master {} unavailable: no response within {} s; trying {} next", address, time.toSeconds(),
                                 selector.address());
                         reported = true;
                     }
                     case Ended.Lost(var reason) -> {
-                        selector = stream.wasAccepted() ? selector.again() : selector.failed();
+                        selector = stream.wasAccepted() ? selector.disconnected() : selector.failed();
                         if (!reported) LOG.warn("master {} unavailable: {}; trying {} next", address, reason, selector.address());
                         reported = true;
                     }
@@ -255,11 +255,11 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
     }
 
-    private @Nullable HeartbeatStream open(ServerAddress address, Duration answerTimeout) {
+    private @Nullable HeartbeatStream open(ServerAddress address, Duration responseTimeout) {
         lock.lock();
         try {
             if (stopping) return null;
-            current = new HeartbeatStream(address, channels, node, snapshots, answerTimeout, ticker, events);
+            current = new HeartbeatStream(address, channels, node, snapshots, responseTimeout, ticker, events);
             return current;
         } finally {
             lock.unlock();
@@ -291,8 +291,8 @@ public final class HeartbeatLoop implements AutoCloseable {
     private boolean pause(Duration time) {
         lock.lock();
         try {
-            long left = time.toNanos();
-            while (!stopping && newLeader.isEmpty() && left > 0) left = stopAsked.awaitNanos(left);
+            long remainingNanos = time.toNanos();
+            while (!stopping && newLeader.isEmpty() && remainingNanos > 0) remainingNanos = wakeup.awaitNanos(remainingNanos);
             return !stopping;
         } catch (InterruptedException interrupted) {
             return false;

@@ -23,9 +23,9 @@ public final class HeartbeatMessages {
 
     public static NodeSnapshot of(NodeIdentity node, StoreReport store) {
         Heartbeat.Builder head = node.full().setMaxFileKey(store.maxKey()).setHasNoEcShards(store.shards().isEmpty());
-        Map<String, OfType> types = new LinkedHashMap<>();
+        Map<String, DiskTypeTotals> types = new LinkedHashMap<>();
         for (DirectoryReport directory : store.directories()) {
-            types.merge(directory.diskType().tag(), OfType.of(directory), OfType::plus);
+            types.merge(directory.diskType().tag(), DiskTypeTotals.of(directory), DiskTypeTotals::plus);
             add(head, directory);
         }
         types.forEach((type, sum) -> head
@@ -37,13 +37,13 @@ public final class HeartbeatMessages {
     }
 
     /** Totals across all directories with the same disk type. */
-    private record OfType(long maxVolumes, long totalBytes, long freeBytes) {
-        static OfType of(DirectoryReport directory) {
-            return new OfType(directory.effectiveMaxVolumes(), directory.space().totalBytes(), directory.space().freeBytes());
+    private record DiskTypeTotals(long maxVolumes, long totalBytes, long freeBytes) {
+        static DiskTypeTotals of(DirectoryReport directory) {
+            return new DiskTypeTotals(directory.effectiveMaxVolumes(), directory.space().totalBytes(), directory.space().freeBytes());
         }
 
-        OfType plus(OfType other) {
-            return new OfType(maxVolumes + other.maxVolumes, totalBytes + other.totalBytes, freeBytes + other.freeBytes);
+        DiskTypeTotals plus(DiskTypeTotals other) {
+            return new DiskTypeTotals(maxVolumes + other.maxVolumes, totalBytes + other.totalBytes, freeBytes + other.freeBytes);
         }
     }
 

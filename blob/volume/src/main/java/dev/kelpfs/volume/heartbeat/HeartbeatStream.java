@@ -28,22 +28,22 @@ final class HeartbeatStream {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStream.class);
 
     /** The heartbeat interval that both Kelp and SeaweedFS masters expect. */
-    static final Duration PULSE = Duration.ofSeconds(5);
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
     /** Number of heartbeats between full reports of erasure-coded shards. */
-    private static final int PULSES_PER_SHARD_BEAT = 17;
+    private static final int HEARTBEATS_PER_SHARD_REPORT = 17;
 
-    private static final Duration FAREWELL_TIMEOUT = Duration.ofSeconds(1);
-    private static final int MAX_WAITING_EVENTS = 256;
+    private static final Duration DEREGISTER_TIMEOUT = Duration.ofSeconds(1);
+    private static final int MAX_QUEUED_EVENTS = 256;
 
     /** The reason a stream ended. */
     sealed interface Ended {
         /** This server is shutting down. */
         record Stopped() implements Ended {}
 
-        record NamedLeader(ServerAddress leader) implements Ended {}
+        record Redirected(ServerAddress leader) implements Ended {}
 
-        record DirectoriesTaken(List<String> uuids) implements Ended {}
+        record DuplicateDirectories(List<String> uuids) implements Ended {}
 
         record Lost(String reason) implements Ended {}
 
@@ -67,11 +67,11 @@ final class HeartbeatStream {
     private final RpcChannels channels;
     private final NodeIdentity node;
     private final Supplier<NodeSnapshot> snapshots;
-    private final Duration answerTimeout;
+    private final Duration responseTimeout;
     private final Ticker ticker;
     private final HeartbeatEvents callbacks;
-    private final BlockingQueue<Event> events = new ArrayBlockingQueue<>(MAX_WAITING_EVENTS);
-    private final AtomicBoolean changeWaits = new AtomicBoolean();
+    private final BlockingQueue<Event> events = new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
+    private final AtomicBoolean changePending = new AtomicBoolean();
 
     /** Confined to the thread in {@link #run}. */
     private VolumeReportDeltas volumes = VolumeReportDeltas.START;
@@ -81,19 +81,19 @@ final class HeartbeatStream {
 
     HeartbeatStream(
             ServerAddress address, RpcChannels channels, NodeIdentity node, Supplier<NodeSnapshot> snapshots,
-            Duration answerTimeout, Ticker ticker, HeartbeatEvents callbacks) {
+            Duration responseTimeout, Ticker ticker, HeartbeatEvents callbacks) {
         this.address = address;
         this.channels = channels;
         this.node = node;
         this.snapshots = snapshots;
-        this.answerTimeout = answerTimeout;
+        this.responseTimeout = responseTimeout;
         this.ticker = ticker;
         this.callbacks = callbacks;
     }
 
     /** Signals the stream thread to send volume changes. */
     void volumesChanged() {
-        if (changeWaits.compareAndSet(false, true) && !events.offer(new Event.VolumesChanged())) changeWaits.set(false);
+        if (changePending.compareAndSet(false, true) && !events.offer(new Event.VolumesChanged())) changePending.set(false);
     }
 
     boolean isConnectedTo(ServerAddress master) {
@@ -106,7 +106,7 @@ final class HeartbeatStream {
     }
 
     /** Ends the stream because this master must no longer receive heartbeats. */
-    void refuse(String reason) {
+    void reject(String reason) {
         while (!events.offer(new Event.StreamEnded(reason))) events.poll();
     }
 
@@ -124,7 +124,7 @@ final class HeartbeatStream {
     Ended run(Runnable onAccepted) {
         StreamObserver<Heartbeat> out = SeaweedGrpc.newStub(channels.to(address))
                 .withInterceptors(KelpPeerHeader.announced())
-                .sendHeartbeat(new Responses());
+                .sendHeartbeat(new ResponseObserver());
         Ended ended;
         try {
             ended = run(out, onAccepted);
@@ -134,8 +134,8 @@ final class HeartbeatStream {
             ended = new Ended.Lost("internal error on this server: " + bug.getMessage());
         }
         switch (ended) {
-            case Ended.Stopped _ -> farewell(out);
-            case Ended.NamedLeader _, Ended.DirectoriesTaken _, Ended.Lost _, Ended.NoResponse _ ->
+            case Ended.Stopped _ -> deregister(out);
+            case Ended.Redirected _, Ended.DuplicateDirectories _, Ended.Lost _, Ended.NoResponse _ ->
                 out.onError(Status.CANCELLED.withDescription("heartbeat stream ended").asRuntimeException());
         }
         return ended;
@@ -145,19 +145,19 @@ final class HeartbeatStream {
         try {
             sendVolumes(out);
             sendShards(out);
-            long pulses = 0;
-            long nextPulse = ticker.nanos() + answerTimeout.toNanos();
+            long heartbeats = 0;
+            long nextHeartbeatNanos = ticker.nanos() + responseTimeout.toNanos();
             while (true) {
-                Event event = events.poll(Math.max(0, nextPulse - ticker.nanos()), TimeUnit.NANOSECONDS);
+                Event event = events.poll(Math.max(0, nextHeartbeatNanos - ticker.nanos()), TimeUnit.NANOSECONDS);
                 if (event == null) {
                     if (!accepted) {
                         // The master's host may be down, so do not reuse the connection.
                         channels.forget(address);
-                        return new Ended.NoResponse(answerTimeout);
+                        return new Ended.NoResponse(responseTimeout);
                     }
                     sendVolumes(out);
-                    if (++pulses % PULSES_PER_SHARD_BEAT == 0) sendShards(out);
-                    nextPulse = ticker.nanos() + PULSE.toNanos();
+                    if (++heartbeats % HEARTBEATS_PER_SHARD_REPORT == 0) sendShards(out);
+                    nextHeartbeatNanos = ticker.nanos() + HEARTBEAT_INTERVAL.toNanos();
                     continue;
                 }
                 Ended ended = handle(event, out);
@@ -165,7 +165,7 @@ final class HeartbeatStream {
                 if (!accepted && event instanceof Event.Response) {
                     accepted = true;
                     onAccepted.run();
-                    nextPulse = ticker.nanos() + PULSE.toNanos();
+                    nextHeartbeatNanos = ticker.nanos() + HEARTBEAT_INTERVAL.toNanos();
                 }
             }
         } catch (InterruptedException interrupted) {
@@ -180,32 +180,32 @@ final class HeartbeatStream {
             case Event.Response(var message) -> handle(message, out);
             case Event.StreamEnded(var reason) -> new Ended.Lost(reason);
             case Event.Stop _ -> new Ended.Stopped();
-            case Event.LeaderKnown(var leader) -> new Ended.NamedLeader(leader);
+            case Event.LeaderKnown(var leader) -> new Ended.Redirected(leader);
             case Event.VolumesChanged _ -> {
-                changeWaits.set(false);
+                changePending.set(false);
                 sendDelta(out);
                 yield null;
             }
         };
     }
 
-    private @Nullable Ended handle(HeartbeatResponse answer, StreamObserver<Heartbeat> out) {
-        if (answer.getDuplicatedUuidsCount() > 0) return new Ended.DirectoriesTaken(List.copyOf(answer.getDuplicatedUuidsList()));
-        if (!answer.getLeader().isEmpty()) {
+    private @Nullable Ended handle(HeartbeatResponse response, StreamObserver<Heartbeat> out) {
+        if (response.getDuplicatedUuidsCount() > 0) return new Ended.DuplicateDirectories(List.copyOf(response.getDuplicatedUuidsList()));
+        if (!response.getLeader().isEmpty()) {
             ServerAddress leader;
             try {
-                leader = ServerAddress.parse(answer.getLeader());
-            } catch (IllegalArgumentException noAddress) {
-                return new Ended.Lost("invalid leader address in response: " + noAddress.getMessage());
+                leader = ServerAddress.parse(response.getLeader());
+            } catch (IllegalArgumentException invalidAddress) {
+                return new Ended.Lost("invalid leader address in response: " + invalidAddress.getMessage());
             }
-            if (!leader.isSameServer(address)) return new Ended.NamedLeader(leader);
+            if (!leader.isSameServer(address)) return new Ended.Redirected(leader);
         }
-        if (answer.getVolumeDigestSupported()) volumes = volumes.withChangesOnly();
-        if (answer.getVolumeSizeLimit() != 0) {
-            callbacks.settings(answer.getVolumeSizeLimit(), answer.getPreallocate());
+        if (response.getVolumeDigestSupported()) volumes = volumes.withChangesOnly();
+        if (response.getVolumeSizeLimit() != 0) {
+            callbacks.settings(response.getVolumeSizeLimit(), response.getPreallocate());
         }
-        if (answer.getResendFullVolumeList()) {
-            volumes = volumes.withEverything();
+        if (response.getResendFullVolumeList()) {
+            volumes = volumes.withFullReport();
             sendVolumes(out);
         }
         return null;
@@ -239,14 +239,14 @@ final class HeartbeatStream {
         if (isUnexplained || (hasNew && volumes.changesOnly())) sendVolumes(out);
     }
 
-    private void farewell(StreamObserver<Heartbeat> out) {
+    private void deregister(StreamObserver<Heartbeat> out) {
         try {
-            out.onNext(node.farewell());
+            out.onNext(node.deregistration());
             out.onCompleted();
-            long deadline = ticker.nanos() + FAREWELL_TIMEOUT.toNanos();
-            long left = FAREWELL_TIMEOUT.toNanos();
-            while (left > 0 && !(events.poll(left, TimeUnit.NANOSECONDS) instanceof Event.StreamEnded)) {
-                left = deadline - ticker.nanos();
+            long deadline = ticker.nanos() + DEREGISTER_TIMEOUT.toNanos();
+            long remainingNanos = DEREGISTER_TIMEOUT.toNanos();
+            while (remainingNanos > 0 && !(events.poll(remainingNanos, TimeUnit.NANOSECONDS) instanceof Event.StreamEnded)) {
+                remainingNanos = deadline - ticker.nanos();
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -257,10 +257,10 @@ final class HeartbeatStream {
     }
 
     /** Hands master responses to the stream thread. Called by gRPC. */
-    private final class Responses implements StreamObserver<HeartbeatResponse> {
+    private final class ResponseObserver implements StreamObserver<HeartbeatResponse> {
         @Override
-        public void onNext(HeartbeatResponse answer) {
-            if (!events.offer(new Event.Response(answer))) end("response queue overflow");
+        public void onNext(HeartbeatResponse response) {
+            if (!events.offer(new Event.Response(response))) end("response queue overflow");
         }
 
         @Override

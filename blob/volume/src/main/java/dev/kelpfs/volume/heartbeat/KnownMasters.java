@@ -31,7 +31,7 @@ public final class KnownMasters {
      * @param cluster the cluster id, or empty if none is stored
      */
     record Content(String cluster, List<ServerAddress> masters) {
-        static final Content NOTHING = new Content("", List.of());
+        static final Content EMPTY = new Content("", List.of());
 
         Content {
             masters = List.copyOf(masters);
@@ -56,7 +56,7 @@ public final class KnownMasters {
         List<ServerAddress> masters = new ArrayList<>();
         String cluster = "";
         try {
-            if (!disk.exists(file)) return Content.NOTHING;
+            if (!disk.exists(file)) return Content.EMPTY;
             String text = read();
             for (String line : text.lines().toList()) {
                 if (line.startsWith(CLUSTER)) cluster = line.substring(CLUSTER.length()).strip();
@@ -64,7 +64,7 @@ public final class KnownMasters {
             }
         } catch (IOException | IllegalArgumentException unreadable) {
             LOG.warn("cannot read {}; using only the masters from the command line: {}", file, unreadable.getMessage());
-            return Content.NOTHING;
+            return Content.EMPTY;
         }
         return new Content(cluster, masters);
     }
@@ -84,10 +84,10 @@ public final class KnownMasters {
     }
 
     /** Replaces the file. Failures are logged and otherwise ignored. */
-    void store(Content kept) {
+    void store(Content state) {
         StringBuilder text = new StringBuilder();
-        if (!kept.cluster().isEmpty()) text.append(CLUSTER).append(kept.cluster()).append('\n');
-        kept.masters().forEach(master -> text.append(master.withBothPorts()).append('\n'));
+        if (!state.cluster().isEmpty()) text.append(CLUSTER).append(state.cluster()).append('\n');
+        state.masters().forEach(master -> text.append(master.withBothPorts()).append('\n'));
         Path temporary = file.resolveSibling(FILE + ".tmp");
         try {
             disk.delete(temporary);

@@ -32,16 +32,16 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatcher.class);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
     /**
      * Maximum number of backoff doublings for a master that is down while others report the leader. The backoff matters
      * because a cluster may have thousands of servers.
      */
-    private static final int MAX_DOUBLING = 4;
-    private static final Duration PAUSE_FOR_SEAWEED = Duration.ofSeconds(30);
+    private static final int MAX_BACKOFF_DOUBLINGS = 4;
+    private static final Duration SEAWEED_RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final int MAX_MASTERS = 64;
     /** How long a rejection is displayed. It is refreshed each time the rejected leader is seen again. */
-    private static final Duration REFUSAL_LASTS = Duration.ofSeconds(10);
+    private static final Duration REJECTION_TTL = Duration.ofSeconds(10);
 
     private final RpcChannels channels;
     private final KnownMasters known;
@@ -64,9 +64,9 @@ final class LeaderWatcher implements AutoCloseable {
     private final ObservedMasters observed;
     /** Reason for the most recent leader rejection; the next field holds its time. */
     @GuardedBy("lock")
-    private String refusal = "";
+    private String rejection = "";
     @GuardedBy("lock")
-    private long refusedNanos;
+    private long rejectedNanos;
 
     /** Receives watch results. Callbacks must return quickly. */
     interface Listener {
@@ -74,7 +74,7 @@ final class LeaderWatcher implements AutoCloseable {
         void leaderIs(ServerAddress leader);
 
         /** Reports a master that must not receive heartbeats. */
-        void refused(ServerAddress master);
+        void rejected(ServerAddress master);
     }
 
     LeaderWatcher(
@@ -84,10 +84,10 @@ final class LeaderWatcher implements AutoCloseable {
         this.ticker = ticker;
         this.listener = listener;
         this.observed = new ObservedMasters(seeds);
-        KnownMasters.Content kept = known.load();
-        this.affinity = new ClusterAffinity(kept.cluster(), ticker.nanos());
+        KnownMasters.Content stored = known.load();
+        this.affinity = new ClusterAffinity(stored.cluster(), ticker.nanos());
         seeds.forEach(seed -> masters.putIfAbsent(seed.http(), seed));
-        kept.masters().forEach(master -> masters.putIfAbsent(master.http(), master));
+        stored.masters().forEach(master -> masters.putIfAbsent(master.http(), master));
     }
 
     void start() {
@@ -137,7 +137,7 @@ final class LeaderWatcher implements AutoCloseable {
     /**
      * Returns the reason a master must not receive heartbeats right now, or an empty string if it may. Never blocks.
      */
-    String refusalReason(ServerAddress master) {
+    String rejectionReason(ServerAddress master) {
         lock.lock();
         try {
             String reason = foreignClusterReason(master);
@@ -153,10 +153,10 @@ final class LeaderWatcher implements AutoCloseable {
      * Returns an operator-facing explanation of why another cluster's leader is rejected, or an empty string if none
      * is.
      */
-    String refusal() {
+    String rejection() {
         lock.lock();
         try {
-            return ticker.since(refusedNanos).compareTo(REFUSAL_LASTS) < 0 ? refusal : "";
+            return ticker.since(rejectedNanos).compareTo(REJECTION_TTL) < 0 ? rejection : "";
         } finally {
             lock.unlock();
         }
@@ -195,7 +195,7 @@ final class LeaderWatcher implements AutoCloseable {
                 context.detach(before);
             }
             try {
-                TimeUnit.NANOSECONDS.sleep((isSeaweed ? PAUSE_FOR_SEAWEED : pauseAfter(failures++, isWatchingOwnCluster())).toNanos());
+                TimeUnit.NANOSECONDS.sleep((isSeaweed ? SEAWEED_RETRY_INTERVAL : backoffAfter(failures++, isWatchingOwnCluster())).toNanos());
             } catch (InterruptedException closed) {
                 return;
             }
@@ -208,8 +208,8 @@ final class LeaderWatcher implements AutoCloseable {
      * @param failures number of consecutive failed calls before the last one
      * @param othersReportLeader whether another master is reporting the leader
      */
-    static Duration pauseAfter(int failures, boolean othersTell) {
-        return othersTell ? Duration.ofNanos(PAUSE.toNanos() << Math.min(failures, MAX_DOUBLING)) : PAUSE;
+    static Duration backoffAfter(int failures, boolean othersReportLeader) {
+        return othersReportLeader ? Duration.ofNanos(RETRY_BACKOFF.toNanos() << Math.min(failures, MAX_BACKOFF_DOUBLINGS)) : RETRY_BACKOFF;
     }
 
     /**
@@ -252,8 +252,8 @@ final class LeaderWatcher implements AutoCloseable {
             for (String member : view.getMembersList()) members.add(ServerAddress.parse(member));
             leader = address(view.getLeader());
             self = address(view.getSelf());
-        } catch (IllegalArgumentException noAddress) {
-            LOG.warn("A master reported an invalid master address: {}", noAddress.getMessage());
+        } catch (IllegalArgumentException invalidAddress) {
+            LOG.warn("A master reported an invalid master address: {}", invalidAddress.getMessage());
             return;
         }
         boolean follows;
@@ -275,8 +275,8 @@ final class LeaderWatcher implements AutoCloseable {
         }
         if (changed) storeMasters();
         if (!follows) {
-            listener.refused(master);
-            self.ifPresent(listener::refused);
+            listener.rejected(master);
+            self.ifPresent(listener::rejected);
         } else {
             leader.ifPresent(listener::leaderIs);
         }
@@ -316,20 +316,20 @@ final class LeaderWatcher implements AutoCloseable {
     @GuardedBy("lock")
     private boolean followsOtherCluster(Optional<ServerAddress> leader, List<ServerAddress> members, LeaderView view) {
         if (leader.isEmpty()) return false;
-        boolean given = observed.isGiven(leader.get());
-        return switch (affinity.decide(leader.get(), view.getClusterId(), given, known.path(), ticker.nanos())) {
-            case Verdict.Refuse(var reason) -> {
-                if (!reason.equals(refusal)) LOG.warn("Not following master: {}", reason);
-                refusal = reason;
-                refusedNanos = ticker.nanos();
+        boolean configured = observed.isConfigured(leader.get());
+        return switch (affinity.decide(leader.get(), view.getClusterId(), configured, known.path(), ticker.nanos())) {
+            case Verdict.Reject(var reason) -> {
+                if (!reason.equals(rejection)) LOG.warn("Not following master: {}", reason);
+                rejection = reason;
+                rejectedNanos = ticker.nanos();
                 yield false;
             }
             case Verdict.Follow() -> {
                 LOG.warn("No master of cluster {} has responded for {} s; now following master {} in cluster {}", affinity.cluster(), ClusterAffinity.TIMEOUT.toSeconds(), leader.get(), view.getClusterId());
-                refusal = "";
+                rejection = "";
                 term = -1;
                 // Remove masters that belong only to the old cluster, which also ends their threads.
-                masters.values().removeIf(master -> !observed.isGiven(master) && members.stream().noneMatch(master::isSameServer));
+                masters.values().removeIf(master -> !observed.isConfigured(master) && members.stream().noneMatch(master::isSameServer));
                 yield true;
             }
         };
@@ -337,13 +337,13 @@ final class LeaderWatcher implements AutoCloseable {
 
     @GuardedBy("lock")
     private boolean learn(List<ServerAddress> learned) {
-        boolean more = false;
+        boolean added = false;
         for (ServerAddress master : learned) {
             if (masters.size() >= MAX_MASTERS || masters.putIfAbsent(master.http(), master) != null) continue;
-            more = true;
+            added = true;
             startWatching(master);
         }
-        return more;
+        return added;
     }
 
     @Override

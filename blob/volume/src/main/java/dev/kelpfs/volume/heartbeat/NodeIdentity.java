@@ -25,7 +25,7 @@ public record NodeIdentity(
      * Returns the final heartbeat of a graceful shutdown. It lists no directories, which lets masters distinguish it
      * from a node that lost its volumes.
      */
-    Heartbeat farewell() {
+    Heartbeat deregistration() {
         return brief().setPublicUrl(publicUrl).setHasNoVolumes(true).build();
     }
 }

@@ -21,15 +21,15 @@ final class ObservedMasters {
     /** Each master's self-reported name, keyed by the address used to call it. */
     private final Map<String, String> names = new HashMap<>();
     private final Set<String> seaweed = new HashSet<>();
-    private final Set<String> given = new HashSet<>();
+    private final Set<String> configured = new HashSet<>();
 
     /**
      * Creates an empty tracker.
      *
      * @param configured the masters from the command line
      */
-    ObservedMasters(Collection<ServerAddress> given) {
-        given.forEach(master -> this.given.add(master.http()));
+    ObservedMasters(Collection<ServerAddress> configured) {
+        configured.forEach(master -> this.configured.add(master.http()));
     }
 
     /**
@@ -44,7 +44,7 @@ final class ObservedMasters {
         self.ifPresent(name -> {
             clusters.put(name.http(), view.getClusterId());
             names.put(master.http(), name.http());
-            if (given.contains(master.http()) && given.size() < MAX_NAMES) given.add(name.http());
+            if (configured.contains(master.http()) && configured.size() < MAX_NAMES) configured.add(name.http());
         });
     }
 
@@ -74,7 +74,7 @@ final class ObservedMasters {
     }
 
     /** Returns whether the master was configured on the command line, also matching its self-reported name. */
-    boolean isGiven(ServerAddress master) {
-        return given.contains(master.http());
+    boolean isConfigured(ServerAddress master) {
+        return configured.contains(master.http());
     }
 }

@@ -21,11 +21,11 @@ import java.util.Optional;
  * @param duplicates number of consecutive responses reporting that another server uses our directories
  */
 record ReconnectPolicy(
-        List<ServerAddress> seeds, int position, Optional<ServerAddress> named, int failures, int duplicates) {
+        List<ServerAddress> seeds, int position, Optional<ServerAddress> redirect, int failures, int duplicates) {
     /** The initial backoff; later ones are multiples of it. */
-    static final Duration MIN_WAIT = Duration.ofMillis(50);
+    static final Duration MIN_BACKOFF = Duration.ofMillis(50);
 
-    static final Duration MAX_WAIT = Duration.ofSeconds(1);
+    static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     /**
      * Number of consecutive duplicate-directory responses after which this server stops, so that no directory is served
@@ -33,35 +33,35 @@ record ReconnectPolicy(
      */
     static final int MAX_DUPLICATES = 4;
 
-    private static final int MAX_DOUBLING = 5;
+    private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
     /**
      * A live master responds to the first heartbeat immediately, unless a very large number of servers are connecting.
      */
-    private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration INITIAL_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final int MAX_ANSWER_DOUBLING = 3;
+    private static final int MAX_TIMEOUT_DOUBLINGS = 3;
 
     ReconnectPolicy {
         seeds = List.copyOf(seeds);
         if (seeds.isEmpty()) throw new IllegalArgumentException("no masters to choose from");
     }
 
-    static ReconnectPolicy first(List<ServerAddress> seeds) {
+    static ReconnectPolicy initial(List<ServerAddress> seeds) {
         return new ReconnectPolicy(seeds, 0, Optional.empty(), 0, 0);
     }
 
     ServerAddress address() {
-        return named.orElseGet(() -> seeds.get(position));
+        return redirect.orElseGet(() -> seeds.get(position));
     }
 
     /** Returns the backoff before connecting to {@link #address()}. */
-    Duration waitFirst() {
+    Duration backoff() {
         if (duplicates > 0) return Duration.ofSeconds(1L << duplicates);
         int rounds = failures / (seeds.size() + 1);
         if (rounds == 0) return Duration.ZERO;
-        Duration doubled = Duration.ofNanos(MIN_WAIT.toNanos() << Math.min(rounds - 1, MAX_DOUBLING));
-        return doubled.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : doubled;
+        Duration doubled = Duration.ofNanos(MIN_BACKOFF.toNanos() << Math.min(rounds - 1, MAX_BACKOFF_DOUBLINGS));
+        return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
     }
 
     /**
@@ -70,8 +70,8 @@ record ReconnectPolicy(
      *
      * @param consecutiveTimeouts number of consecutive first heartbeats that received no response
      */
-    static Duration responseTimeout(int unanswered) {
-        return Duration.ofNanos(FIRST_ANSWER_TIMEOUT.toNanos() << Math.min(unanswered, MAX_ANSWER_DOUBLING));
+    static Duration responseTimeout(int consecutiveTimeouts) {
+        return Duration.ofNanos(INITIAL_RESPONSE_TIMEOUT.toNanos() << Math.min(consecutiveTimeouts, MAX_TIMEOUT_DOUBLINGS));
     }
 
     /** Returns whether this server must stop because another server uses its directories. */
@@ -81,7 +81,7 @@ record ReconnectPolicy(
 
     /** Returns the state after the master has accepted this server. */
     ReconnectPolicy accepted() {
-        return new ReconnectPolicy(seeds, position, named, 0, 0);
+        return new ReconnectPolicy(seeds, position, redirect, 0, 0);
     }
 
     /**
@@ -89,7 +89,7 @@ record ReconnectPolicy(
      * is retried.
      */
     ReconnectPolicy failed() {
-        int next = named.isPresent() ? position : (position + 1) % seeds.size();
+        int next = redirect.isPresent() ? position : (position + 1) % seeds.size();
         return new ReconnectPolicy(seeds, next, Optional.empty(), failures + 1, duplicates);
     }
 
@@ -97,19 +97,19 @@ record ReconnectPolicy(
      * Returns the state after an accepted stream has ended. Usually only the connection was lost, so the same master is
      * tried first.
      */
-    ReconnectPolicy again() {
-        return new ReconnectPolicy(seeds, position, named, failures + 1, duplicates);
+    ReconnectPolicy disconnected() {
+        return new ReconnectPolicy(seeds, position, redirect, failures + 1, duplicates);
     }
 
     /** Returns this state with a different list of seeds. */
     ReconnectPolicy withSeeds(List<ServerAddress> masters) {
-        return masters.equals(seeds) ? this : new ReconnectPolicy(masters, position % masters.size(), named, failures, duplicates);
+        return masters.equals(seeds) ? this : new ReconnectPolicy(masters, position % masters.size(), redirect, failures, duplicates);
     }
 
     /** Returns the state after a new leader is discovered, which is tried without backoff. */
     ReconnectPolicy withLeader(ServerAddress leader) {
-        ReconnectPolicy sent = redirectedTo(leader);
-        return new ReconnectPolicy(seeds, sent.position, sent.named, 0, duplicates);
+        ReconnectPolicy redirected = redirectedTo(leader);
+        return new ReconnectPolicy(seeds, redirected.position, redirected.redirect, 0, duplicates);
     }
 
     /** Returns the state after the master has reported another master as the leader. */
@@ -122,6 +122,6 @@ record ReconnectPolicy(
 
     /** Returns the state after the master has reported that another server registered our directories. */
     ReconnectPolicy duplicate() {
-        return new ReconnectPolicy(seeds, position, named, failures, duplicates + 1);
+        return new ReconnectPolicy(seeds, position, redirect, failures, duplicates + 1);
     }
 }

@@ -14,18 +14,18 @@ import java.util.Optional;
  *
  * @param announced the shards already reported to the master
  */
-record ShardReportDeltas(Map<Place, VolumeEcShardInformationMessage> announced) {
+record ShardReportDeltas(Map<ShardGroupKey, VolumeEcShardInformationMessage> announced) {
     static final ShardReportDeltas START = new ShardReportDeltas(Map.of());
 
     /** A volume and disk; shards that share both are reported together. */
-    record Place(int volume, int disk) {}
+    record ShardGroupKey(int volume, int disk) {}
 
     /** The message to send, if there is anything to report, and the resulting state. */
     record Step(Optional<Heartbeat> message, ShardReportDeltas next) {}
 
     private static ShardReportDeltas of(NodeSnapshot now) {
-        Map<Place, VolumeEcShardInformationMessage> shards = new LinkedHashMap<>();
-        now.shards().forEach(each -> shards.put(new Place(each.getId(), each.getDiskId()), each));
+        Map<ShardGroupKey, VolumeEcShardInformationMessage> shards = new LinkedHashMap<>();
+        now.shards().forEach(each -> shards.put(new ShardGroupKey(each.getId(), each.getDiskId()), each));
         return new ShardReportDeltas(Map.copyOf(shards));
     }
 
@@ -39,28 +39,28 @@ record ShardReportDeltas(Map<Place, VolumeEcShardInformationMessage> announced) 
     Step delta(NodeIdentity node, NodeSnapshot now) {
         ShardReportDeltas next = of(now);
         Heartbeat.Builder message = node.brief();
-        next.announced.forEach((place, shards) ->
-                only(shards, shards.getEcIndexBits() & ~bits(announced, place)).ifPresent(message::addNewEcShards));
-        announced.forEach((place, shards) ->
-                only(shards, shards.getEcIndexBits() & ~bits(next.announced, place)).ifPresent(message::addDeletedEcShards));
+        next.announced.forEach((key, shards) ->
+                only(shards, shards.getEcIndexBits() & ~bits(announced, key)).ifPresent(message::addNewEcShards));
+        announced.forEach((key, shards) ->
+                only(shards, shards.getEcIndexBits() & ~bits(next.announced, key)).ifPresent(message::addDeletedEcShards));
         boolean changed = message.getNewEcShardsCount() + message.getDeletedEcShardsCount() > 0;
         return new Step(changed ? Optional.of(message.build()) : Optional.empty(), next);
     }
 
-    private static int bits(Map<Place, VolumeEcShardInformationMessage> all, Place place) {
-        return all.getOrDefault(place, VolumeEcShardInformationMessage.getDefaultInstance()).getEcIndexBits();
+    private static int bits(Map<ShardGroupKey, VolumeEcShardInformationMessage> all, ShardGroupKey key) {
+        return all.getOrDefault(key, VolumeEcShardInformationMessage.getDefaultInstance()).getEcIndexBits();
     }
 
     /** Returns the message restricted to the given shards, or empty if there are none. */
     private static Optional<VolumeEcShardInformationMessage> only(VolumeEcShardInformationMessage shards, int bits) {
         if (bits == 0) return Optional.empty();
-        VolumeEcShardInformationMessage.Builder some = shards.toBuilder().setEcIndexBits(bits).clearShardSizes();
+        VolumeEcShardInformationMessage.Builder subset = shards.toBuilder().setEcIndexBits(bits).clearShardSizes();
         int index = 0;
-        for (int left = shards.getEcIndexBits(); left != 0; left &= left - 1) {
-            int lowest = left & -left;
-            if ((bits & lowest) != 0 && index < shards.getShardSizesCount()) some.addShardSizes(shards.getShardSizes(index));
+        for (int remaining = shards.getEcIndexBits(); remaining != 0; remaining &= remaining - 1) {
+            int lowest = remaining & -remaining;
+            if ((bits & lowest) != 0 && index < shards.getShardSizesCount()) subset.addShardSizes(shards.getShardSizes(index));
             index++;
         }
-        return Optional.of(some.build());
+        return Optional.of(subset.build());
     }
 }

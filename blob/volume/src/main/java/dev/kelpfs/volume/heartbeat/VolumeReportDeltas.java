@@ -23,7 +23,7 @@ import java.util.Set;
  * @param announced all volumes reported to the master, in full or short form
  */
 record VolumeReportDeltas(
-        boolean changesOnly, boolean everythingNext, Map<Integer, Long> reportedHashes,
+        boolean changesOnly, boolean fullReportNext, Map<Integer, Long> reportedHashes,
         Map<Integer, VolumeInformationMessage> announced) {
     static final VolumeReportDeltas START = new VolumeReportDeltas(false, true, Map.of(), Map.of());
 
@@ -34,10 +34,10 @@ record VolumeReportDeltas(
     record Delta(Optional<Heartbeat> message, VolumeReportDeltas next) {}
 
     VolumeReportDeltas withChangesOnly() {
-        return new VolumeReportDeltas(true, everythingNext, reportedHashes, announced);
+        return new VolumeReportDeltas(true, fullReportNext, reportedHashes, announced);
     }
 
-    VolumeReportDeltas withEverything() {
+    VolumeReportDeltas withFullReport() {
         return new VolumeReportDeltas(changesOnly, true, reportedHashes, announced);
     }
 
@@ -46,7 +46,7 @@ record VolumeReportDeltas(
         Heartbeat.Builder message = now.head().toBuilder().setVolumeDigest(now.digest());
         Map<Integer, Long> hashes = new HashMap<>();
         for (ReportedVolume volume : now.volumes()) hashes.put(volume.id(), volume.hash());
-        if (changesOnly && !everythingNext) {
+        if (changesOnly && !fullReportNext) {
             for (ReportedVolume volume : now.volumes()) {
                 Long before = reportedHashes.get(volume.id());
                 if (before == null || before != volume.hash()) message.addChangedVolumes(volume.message());
@@ -64,27 +64,27 @@ record VolumeReportDeltas(
 
     /** Builds the message sent between periodic heartbeats for volumes added or removed since the last message. */
     Delta delta(NodeIdentity node, NodeSnapshot now) {
-        List<VolumeShortInformationMessage> come = new ArrayList<>();
+        List<VolumeShortInformationMessage> added = new ArrayList<>();
         for (ReportedVolume volume : now.volumes()) {
-            if (!announced.containsKey(volume.id())) come.add(brief(volume.message()));
+            if (!announced.containsKey(volume.id())) added.add(brief(volume.message()));
         }
-        List<VolumeShortInformationMessage> gone = removed(now);
-        if (come.isEmpty() && gone.isEmpty()) return new Delta(Optional.empty(), this);
-        Heartbeat message = node.brief().addAllNewVolumes(come).addAllDeletedVolumes(gone).build();
+        List<VolumeShortInformationMessage> removedVolumes = removed(now);
+        if (added.isEmpty() && removedVolumes.isEmpty()) return new Delta(Optional.empty(), this);
+        Heartbeat message = node.brief().addAllNewVolumes(added).addAllDeletedVolumes(removedVolumes).build();
         Map<Integer, VolumeInformationMessage> known = byId(now);
         Map<Integer, Long> hashes = new HashMap<>(reportedHashes);
         hashes.keySet().retainAll(known.keySet());
         return new Delta(
-                Optional.of(message), new VolumeReportDeltas(changesOnly, everythingNext, Map.copyOf(hashes), known));
+                Optional.of(message), new VolumeReportDeltas(changesOnly, fullReportNext, Map.copyOf(hashes), known));
     }
 
     /** Returns the removed volumes. Kelp masters treat one without a version as present on disk but not served. */
     private List<VolumeShortInformationMessage> removed(NodeSnapshot now) {
-        Map<Integer, VolumeInformationMessage> gone = new HashMap<>(announced);
-        now.volumes().forEach(volume -> gone.remove(volume.id()));
-        if (gone.isEmpty()) return List.of();
+        Map<Integer, VolumeInformationMessage> removedVolumes = new HashMap<>(announced);
+        now.volumes().forEach(volume -> removedVolumes.remove(volume.id()));
+        if (removedVolumes.isEmpty()) return List.of();
         Set<Integer> unserved = now.unserved();
-        return gone.values().stream().map(VolumeReportDeltas::brief)
+        return removedVolumes.values().stream().map(VolumeReportDeltas::brief)
                 .map(volume -> unserved.contains(volume.getId()) ? volume.toBuilder().clearVersion().build() : volume).toList();
     }
 

@@ -15,13 +15,13 @@ enum CacheFreshness {
     /** Used only if no master responds. */
     OLD;
 
-    private static final Duration FRESH_FOR = Duration.ofSeconds(10);
-    private static final Duration AGEING_FOR = Duration.ofSeconds(30);
-    private static final Duration NOWHERE_FOR = Duration.ofSeconds(1);
+    private static final Duration MAX_FRESH_AGE = Duration.ofSeconds(10);
+    private static final Duration MAX_AGEING_AGE = Duration.ofSeconds(30);
+    private static final Duration NEGATIVE_TTL = Duration.ofSeconds(1);
 
-    static CacheFreshness of(Duration age, boolean somewhere) {
-        if (!somewhere) return age.compareTo(NOWHERE_FOR) < 0 ? FRESH : OLD;
-        if (age.compareTo(FRESH_FOR) < 0) return FRESH;
-        return age.compareTo(AGEING_FOR) < 0 ? AGEING : OLD;
+    static CacheFreshness of(Duration age, boolean found) {
+        if (!found) return age.compareTo(NEGATIVE_TTL) < 0 ? FRESH : OLD;
+        if (age.compareTo(MAX_FRESH_AGE) < 0) return FRESH;
+        return age.compareTo(MAX_AGEING_AGE) < 0 ? AGEING : OLD;
     }
 }

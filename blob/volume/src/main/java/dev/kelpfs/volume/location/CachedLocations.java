@@ -35,7 +35,7 @@ public final class CachedLocations implements ReplicaLocator {
      * @param lastAttemptNanos time of the last lookup, successful or not
      * @param lastSuccessNanos time of the last successful lookup
      */
-    private record CacheEntry(LocationResult answer, long atNanos, long sinceNanos) {}
+    private record CacheEntry(LocationResult lookupResult, long lastAttemptNanos, long lastSuccessNanos) {}
 
     /**
      * Creates a cache.
@@ -52,21 +52,21 @@ public final class CachedLocations implements ReplicaLocator {
     @Override
     public LocationResult locate(VolumeId volume) {
         CacheEntry last = cache.getIfPresent(volume);
-        if (last == null) return ask(volume);
+        if (last == null) return load(volume);
         return switch (freshness(last)) {
-            case FRESH -> last.answer;
+            case FRESH -> last.lookupResult;
             case AGEING -> {
                 refreshInBackground(volume);
-                yield last.answer;
+                yield last.lookupResult;
             }
-            case OLD -> ask(volume);
+            case OLD -> load(volume);
         };
     }
 
     @Override
-    public Optional<List<ReplicaLocation>> known(VolumeId volume) {
+    public Optional<List<ReplicaLocation>> cached(VolumeId volume) {
         CacheEntry last = cache.getIfPresent(volume);
-        if (last == null || !(last.answer instanceof LocationResult.At(var holders))) return Optional.empty();
+        if (last == null || !(last.lookupResult instanceof LocationResult.Found(var holders))) return Optional.empty();
         return switch (freshness(last)) {
             case FRESH -> Optional.of(holders);
             case AGEING -> {
@@ -78,14 +78,14 @@ public final class CachedLocations implements ReplicaLocator {
     }
 
     @Override
-    public void forget(VolumeId volume) {
+    public void invalidate(VolumeId volume) {
         cache.invalidate(volume);
         // Later callers must not join a lookup that started before the invalidation.
         lookups.remove(volume);
     }
 
     private CacheFreshness freshness(CacheEntry last) {
-        return CacheFreshness.of(ticker.since(last.atNanos), last.answer instanceof LocationResult.At);
+        return CacheFreshness.of(ticker.since(last.lastAttemptNanos), last.lookupResult instanceof LocationResult.Found);
     }
 
     private void refreshInBackground(VolumeId volume) {
@@ -93,7 +93,7 @@ public final class CachedLocations implements ReplicaLocator {
         if (lookups.putIfAbsent(volume, lookup) == null) threads.execute(() -> complete(volume, lookup));
     }
 
-    private LocationResult ask(VolumeId volume) {
+    private LocationResult load(VolumeId volume) {
         CompletableFuture<LocationResult> lookup = new CompletableFuture<>();
         CompletableFuture<LocationResult> running = lookups.putIfAbsent(volume, lookup);
         if (running != null) return running.join();
@@ -104,7 +104,7 @@ public final class CachedLocations implements ReplicaLocator {
     private void complete(VolumeId volume, CompletableFuture<LocationResult> lookup) {
         LocationResult result = new LocationResult.Unknown("internal error during volume lookup; see this server's log");
         try {
-            result = remembered(volume, source.ask(volume), lookup);
+            result = cacheResult(volume, source.lookup(volume), lookup);
         } catch (RuntimeException bug) {
             LOG.error("lookup of volume {} failed", volume, bug);
         } finally {
@@ -114,17 +114,17 @@ public final class CachedLocations implements ReplicaLocator {
     }
 
     /** Returns the result to use, and caches it unless the entry was invalidated in the meantime. */
-    private LocationResult remembered(VolumeId volume, LocationResult answer, CompletableFuture<LocationResult> lookup) {
+    private LocationResult cacheResult(VolumeId volume, LocationResult lookupResult, CompletableFuture<LocationResult> lookup) {
         long now = ticker.nanos();
-        if (!(answer instanceof LocationResult.Unknown(var reason))) {
-            if (lookups.get(volume) == lookup) cache.put(volume, new CacheEntry(answer, now, now));
-            return answer;
+        if (!(lookupResult instanceof LocationResult.Unknown(var reason))) {
+            if (lookups.get(volume) == lookup) cache.put(volume, new CacheEntry(lookupResult, now, now));
+            return lookupResult;
         }
         CacheEntry last = cache.getIfPresent(volume);
-        boolean usable = last != null && last.answer instanceof LocationResult.At && ticker.since(last.sinceNanos).compareTo(MAX_AGE) < 0;
+        boolean usable = last != null && last.lookupResult instanceof LocationResult.Found && ticker.since(last.lastSuccessNanos).compareTo(MAX_AGE) < 0;
         LOG.warn("failed to look up volume {}: {}{}", volume, reason, usable ? "; using stale locations" : "");
-        if (last == null || !usable) return answer;
-        cache.put(volume, new CacheEntry(last.answer, now, last.sinceNanos));
-        return last.answer;
+        if (last == null || !usable) return lookupResult;
+        cache.put(volume, new CacheEntry(last.lookupResult, now, last.lastSuccessNanos));
+        return last.lookupResult;
     }
 }

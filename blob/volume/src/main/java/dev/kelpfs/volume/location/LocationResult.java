@@ -9,15 +9,15 @@ public sealed interface LocationResult {
      *
      * @param holders at least one server
      */
-    record At(List<ReplicaLocation> holders) implements LocationResult {
-        public At {
+    record Found(List<ReplicaLocation> holders) implements LocationResult {
+        public Found {
             holders = List.copyOf(holders);
             if (holders.isEmpty()) throw new IllegalArgumentException("at least one location is required");
         }
     }
 
     /** The master reports that no server has the volume. */
-    record Nowhere() implements LocationResult {}
+    record NotFound() implements LocationResult {}
 
     /** No master responded, or the volume exists but all its servers are down. The reason is used in messages. */
     record Unknown(String reason) implements LocationResult {}

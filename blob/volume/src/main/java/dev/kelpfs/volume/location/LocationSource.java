@@ -5,5 +5,5 @@ import dev.kelpfs.core.VolumeId;
 /** Looks up the location of a volume. May block. */
 @FunctionalInterface
 public interface LocationSource {
-    LocationResult ask(VolumeId volume);
+    LocationResult lookup(VolumeId volume);
 }

@@ -38,41 +38,41 @@ public record MasterLookups(
      */
 
     @Override
-    public LocationResult ask(VolumeId volume) {
+    public LocationResult lookup(VolumeId volume) {
         Set<ServerAddress> masters = new LinkedHashSet<>();
         current.get().ifPresent(masters::add);
         masters.addAll(others.get());
         long startNanos = ticker.nanos();
         String reason = "no master available";
         for (ServerAddress master : masters) {
-            Duration left = TIMEOUT.minus(ticker.since(startNanos));
-            if (!left.isPositive()) break;
+            Duration remaining = TIMEOUT.minus(ticker.since(startNanos));
+            if (!remaining.isPositive()) break;
             try {
-                return ask(master, volume, left.compareTo(MASTER_TIMEOUT) < 0 ? left : MASTER_TIMEOUT);
+                return lookup(master, volume, remaining.compareTo(MASTER_TIMEOUT) < 0 ? remaining : MASTER_TIMEOUT);
             } catch (StatusRuntimeException failed) {
                 reason = "master " + master + ": " + GrpcStatusText.of(failed.getStatus());
-            } catch (IllegalArgumentException noAddress) {
-                reason = "master " + master + " returned an invalid address: " + noAddress.getMessage();
+            } catch (IllegalArgumentException invalidAddress) {
+                reason = "master " + master + " returned an invalid address: " + invalidAddress.getMessage();
             }
         }
         return new LocationResult.Unknown(reason);
     }
 
-    private LocationResult ask(ServerAddress master, VolumeId volume, Duration timeout) {
-        LookupVolumeResponse answer = SeaweedGrpc.newBlockingStub(channels.to(master))
+    private LocationResult lookup(ServerAddress master, VolumeId volume, Duration timeout) {
+        LookupVolumeResponse response = SeaweedGrpc.newBlockingStub(channels.to(master))
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build());
-        List<ReplicaLocation> holders = new ArrayList<>();
-        for (LookupVolumeResponse.VolumeIdLocation found : answer.getVolumeIdLocationsList()) {
-            for (Location location : found.getLocationsList()) holders.add(holder(location));
+        List<ReplicaLocation> replicas = new ArrayList<>();
+        for (LookupVolumeResponse.VolumeIdLocation found : response.getVolumeIdLocationsList()) {
+            for (Location location : found.getLocationsList()) replicas.add(toReplicaLocation(location));
         }
-        if (!holders.isEmpty()) return new LocationResult.At(holders);
-        return answer.getVolumeIdLocationsList().stream().map(LookupVolumeResponse.VolumeIdLocation::getError)
+        if (!replicas.isEmpty()) return new LocationResult.Found(replicas);
+        return response.getVolumeIdLocationsList().stream().map(LookupVolumeResponse.VolumeIdLocation::getError)
                 .filter(error -> !error.isEmpty() && !SeaweedErrors.isUnknownVolume(error)).findFirst()
-                .<LocationResult>map(LocationResult.Unknown::new).orElseGet(LocationResult.Nowhere::new);
+                .<LocationResult>map(LocationResult.Unknown::new).orElseGet(LocationResult.NotFound::new);
     }
 
-    private static ReplicaLocation holder(Location location) {
+    private static ReplicaLocation toReplicaLocation(Location location) {
         ServerAddress address = ServerAddress.parse(location.getUrl(), location.getGrpcPort());
         String publicUrl = location.getPublicUrl().isEmpty() ? address.http() : location.getPublicUrl();
         return new ReplicaLocation(address, publicUrl, location.getDataCenter());

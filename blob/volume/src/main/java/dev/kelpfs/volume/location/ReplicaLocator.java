@@ -14,12 +14,12 @@ public interface ReplicaLocator {
         }
 
         @Override
-        public Optional<List<ReplicaLocation>> known(VolumeId volume) {
+        public Optional<List<ReplicaLocation>> cached(VolumeId volume) {
             return Optional.empty();
         }
 
         @Override
-        public void forget(VolumeId volume) {
+        public void invalidate(VolumeId volume) {
             // There is no cache.
         }
     };
@@ -31,8 +31,8 @@ public interface ReplicaLocator {
     LocationResult locate(VolumeId volume);
 
     /** Returns the cached servers without blocking, or empty if {@link #locate} must be called. */
-    Optional<List<ReplicaLocation>> known(VolumeId volume);
+    Optional<List<ReplicaLocation>> cached(VolumeId volume);
 
     /** Invalidates the cached location of a volume after it turned out to be wrong. */
-    void forget(VolumeId volume);
+    void invalidate(VolumeId volume);
 }

@@ -40,15 +40,15 @@ public final class ManifestMemory {
          */
         public ChunkManifest read(InputStream json) throws IOException {
             try {
-                return ManifestReader.read(json, this::take);
+                return ManifestReader.read(json, this::reserve);
             } catch (ManifestTooLargeException tooLarge) {
                 throw new HttpException(500, String.valueOf(tooLarge.getMessage()));
             }
         }
 
-        private void take(long more) {
-            long used = usedBytes.addAndGet(more);
-            bytes += more;
+        private void reserve(long additionalBytes) {
+            long used = usedBytes.addAndGet(additionalBytes);
+            bytes += additionalBytes;
             if (used <= totalBytes || used == bytes) return;
             close();
             throw new HttpException(503, "too many concurrent reads of large chunked files; try again shortly");

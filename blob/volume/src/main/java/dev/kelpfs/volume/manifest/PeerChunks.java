@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
  * tokens if keys are configured, since manifests would otherwise be unreadable in such a cluster.
  */
 public final class PeerChunks implements AutoCloseable {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
-    private static final Duration TOKEN_LIFE = Duration.ofSeconds(60);
-    private static final int DELETES_AT_A_TIME = 8;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TOKEN_TTL = Duration.ofSeconds(60);
+    private static final int MAX_CONCURRENT_DELETES = 8;
     private static final int OK = 200;
     private static final int PARTIAL = 206;
     private static final int MULTIPLE_CHOICES = 300;
@@ -84,26 +84,26 @@ public final class PeerChunks implements AutoCloseable {
      * @param path the nested manifests leading to the chunk
      * @throws HttpException 500 if no server has the chunk
      */
-    public InputStream open(FileId chunk, long from, long count, long whole, ManifestPath path)
+    public InputStream open(FileId chunk, long from, long count, long chunkBytes, ManifestPath path)
             throws IOException, InterruptedException {
         String reason = "File Not Found: no known location for volume " + chunk.volume();
         for (String holder : shuffledHolders(chunk)) {
             HttpRequest.Builder request = request(holder, chunk, path, keys.read());
-            boolean part = from > 0 || count < whole;
-            if (part) request.header("Range", "bytes=" + from + "-" + (from + count - 1));
+            boolean partial = from > 0 || count < chunkBytes;
+            if (partial) request.header("Range", "bytes=" + from + "-" + (from + count - 1));
             try {
-                HttpResponse<InputStream> answer = client().send(request.GET().build(), BodyHandlers.ofInputStream());
-                long announced = answer.headers().firstValueAsLong("Content-Length").orElse(count);
-                boolean given = answer.statusCode() == (part ? PARTIAL : OK);
-                if (given && announced == count) return new StallDetectingStream(answer.body(), ticker);
-                answer.body().close();
-                reason = "Read chunk needle error: [" + answer.statusCode() + "] " + url(holder, chunk)
-                        + (given ? " returned " + announced + " bytes, expected " + count : "");
+                HttpResponse<InputStream> response = client().send(request.GET().build(), BodyHandlers.ofInputStream());
+                long contentLength = response.headers().firstValueAsLong("Content-Length").orElse(count);
+                boolean succeeded = response.statusCode() == (partial ? PARTIAL : OK);
+                if (succeeded && contentLength == count) return new StallDetectingStream(response.body(), ticker);
+                response.body().close();
+                reason = "Read chunk needle error: [" + response.statusCode() + "] " + url(holder, chunk)
+                        + (succeeded ? " returned " + contentLength + " bytes, expected " + count : "");
             } catch (IOException unreachable) {
                 reason = "Read chunk needle error: " + url(holder, chunk) + ": " + unreachable;
             }
         }
-        locations.forget(chunk.volume());
+        locations.invalidate(chunk.volume());
         throw new HttpException(500, reason);
     }
 
@@ -130,7 +130,7 @@ public final class PeerChunks implements AutoCloseable {
             }
         };
         List<Thread> deleters = new ArrayList<>();
-        for (int i = 0; i < Math.min(DELETES_AT_A_TIME, chunks.size()); i++) {
+        for (int i = 0; i < Math.min(MAX_CONCURRENT_DELETES, chunks.size()); i++) {
             deleters.add(Thread.ofVirtual().name("kelp-chunk-delete-" + i).start(deleter));
         }
         for (Thread running : deleters) running.join();
@@ -141,51 +141,51 @@ public final class PeerChunks implements AutoCloseable {
         String reason = "no known location for volume " + chunk.volume();
         for (String holder : shuffledHolders(chunk)) {
             try {
-                HttpResponse<String> answer =
+                HttpResponse<String> response =
                         client().send(request(holder, chunk, path, keys.write()).DELETE().build(), BodyHandlers.ofString());
-                int status = answer.statusCode();
+                int status = response.statusCode();
                 if ((status >= OK && status < MULTIPLE_CHOICES) || status == NOT_FOUND) return Optional.empty();
-                reason = "[" + status + "] " + url(holder, chunk) + ": " + answer.body();
+                reason = "[" + status + "] " + url(holder, chunk) + ": " + response.body();
             } catch (IOException unreachable) {
                 reason = url(holder, chunk) + ": " + unreachable;
             }
         }
-        locations.forget(chunk.volume());
+        locations.invalidate(chunk.volume());
         return Optional.of(reason);
     }
 
     @Override
     public void close() {
-        HttpClient made;
+        HttpClient existing;
         synchronized (this) {
-            made = client;
+            existing = client;
         }
-        if (made != null) made.shutdownNow();
+        if (existing != null) existing.shutdownNow();
     }
 
     private synchronized HttpClient client() {
-        HttpClient made = client;
-        if (made == null) {
-            made = outgoing.client()
+        HttpClient existing = client;
+        if (existing == null) {
+            existing = outgoing.client()
                     .followRedirects(HttpClient.Redirect.NORMAL)
-                    .connectTimeout(CONNECT_LIMIT)
+                    .connectTimeout(CONNECT_TIMEOUT)
                     .executor(task -> Thread.ofVirtual().name("kelp-chunks").start(task))
                     .build();
-            client = made;
+            client = existing;
         }
-        return made;
+        return existing;
     }
 
     private HttpRequest.Builder request(String holder, FileId chunk, ManifestPath path, TokenKey key) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url(holder, chunk)))
-                .timeout(ANSWER_LIMIT)
+                .timeout(RESPONSE_TIMEOUT)
                 .header(ManifestPath.HEADER, path.header());
-        if (key.isSet()) request.header("Authorization", "Bearer " + key.sign(chunk.toString(), TOKEN_LIFE));
+        if (key.isSet()) request.header("Authorization", "Bearer " + key.sign(chunk.toString(), TOKEN_TTL));
         return request;
     }
 
     private List<String> shuffledHolders(FileId chunk) {
-        if (!(locations.locate(chunk.volume()) instanceof LocationResult.At(var all))) return List.of();
+        if (!(locations.locate(chunk.volume()) instanceof LocationResult.Found(var all))) return List.of();
         List<String> holders = new ArrayList<>(all.size());
         for (ReplicaLocation holder : all) {
             if (!holder.url().equals(self.get())) holders.add(holder.url());

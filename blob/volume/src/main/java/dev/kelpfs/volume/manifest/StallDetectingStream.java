@@ -12,14 +12,14 @@ import java.time.Duration;
  */
 final class StallDetectingStream extends FilterInputStream {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final long NOT_READING = Long.MIN_VALUE;
 
     private final Ticker ticker;
     private final Thread watcher;
 
     /** Start time of the current read. */
-    private volatile long readSince = NOT_READING;
+    private volatile long readStartNanos = NOT_READING;
 
     StallDetectingStream(InputStream in, Ticker ticker) {
         super(in);
@@ -29,21 +29,21 @@ final class StallDetectingStream extends FilterInputStream {
 
     @Override
     public int read() throws IOException {
-        readSince = ticker.nanos();
+        readStartNanos = ticker.nanos();
         try {
             return in.read();
         } finally {
-            readSince = NOT_READING;
+            readStartNanos = NOT_READING;
         }
     }
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        readSince = ticker.nanos();
+        readStartNanos = ticker.nanos();
         try {
             return in.read(target, offset, length);
         } finally {
-            readSince = NOT_READING;
+            readStartNanos = NOT_READING;
         }
     }
 
@@ -56,8 +56,8 @@ final class StallDetectingStream extends FilterInputStream {
     private void watch() {
         try {
             while (true) {
-                Thread.sleep(LOOK_EVERY);
-                long since = readSince;
+                Thread.sleep(CHECK_INTERVAL);
+                long since = readStartNanos;
                 if (since != NOT_READING && ticker.nanos() - since > TIMEOUT.toNanos()) {
                     in.close();
                     return;

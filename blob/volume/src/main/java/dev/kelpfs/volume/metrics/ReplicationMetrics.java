@@ -30,7 +30,7 @@ public final class ReplicationMetrics {
     }
 
     private final Map<Operation, CounterDataPoint> successes = new EnumMap<>(Operation.class);
-    private final Map<Operation, CounterDataPoint> losses = new EnumMap<>(Operation.class);
+    private final Map<Operation, CounterDataPoint> failedOperations = new EnumMap<>(Operation.class);
     private final Map<Operation, DistributionDataPoint> seconds = new EnumMap<>(Operation.class);
     private final Histogram targets;
     private final Counter failures;
@@ -45,22 +45,22 @@ public final class ReplicationMetrics {
                 "replication_failures_total", "writes and deletes that failed on a replica", "operation", "reason");
         for (Operation operation : Operation.values()) {
             successes.put(operation, operations.labelValues(operation.label, "success"));
-            losses.put(operation, operations.labelValues(operation.label, "failure"));
+            failedOperations.put(operation, operations.labelValues(operation.label, "failure"));
             seconds.put(operation, times.labelValues(operation.label));
         }
     }
 
-    public void begun(int servers) {
+    public void started(int servers) {
         targets.observe(servers);
     }
 
     public void ended(Operation operation, boolean success, long nanos) {
-        of(success ? successes : losses, operation).inc();
+        of(success ? successes : failedOperations, operation).inc();
         of(seconds, operation).observe(nanos / NANOS_PER_SECOND);
     }
 
     /** Records an error response from a server. */
-    public void refused(Operation operation) {
+    public void rejected(Operation operation) {
         failures.labelValues(operation.label, "server_error").inc();
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Scrub metrics: completion times and the number of corrupt volumes. Thread-safe. */
 public final class ScrubMetrics {
-    private final PlainCounter broken;
+    private final PlainCounter corruptVolumes;
     private final Counter healed;
     private final InstantSource clock;
     private final Map<String, Long> lastEpochSeconds = new ConcurrentHashMap<>();
@@ -16,14 +16,14 @@ public final class ScrubMetrics {
     /** Registers the metrics. Call once per server. */
     public ScrubMetrics(VolumeMetrics metrics, InstantSource clock) {
         this.clock = clock;
-        broken = metrics.plainCounter("scrub_volume_failures", "corrupt volumes found by scrubs");
+        corruptVolumes = metrics.plainCounter("scrub_volume_failures", "corrupt volumes found by scrubs");
         healed = metrics.counter("healed_records", "corrupt records repaired from other replicas");
         metrics.gauge("scrub_last_time_seconds", "completion time of the last scrub", out -> lastEpochSeconds.forEach(
                 (mode, seconds) -> out.call(seconds, mode)), "mode");
     }
 
-    public void foundBroken(String mode) {
-        broken.increment("mode", mode);
+    public void foundCorrupt(String mode) {
+        corruptVolumes.increment("mode", mode);
     }
 
     public void healed(int records) {

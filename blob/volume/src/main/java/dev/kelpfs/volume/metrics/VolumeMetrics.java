@@ -25,7 +25,7 @@ public final class VolumeMetrics {
     private final PlainCounter readFailures;
     private final PlainCounter invalidNeedles;
     private final PlainCounter writeFailures;
-    private final DistributionDataPoint copiedWriteSeconds;
+    private final DistributionDataPoint replicatedWriteSeconds;
     private final ReplicationMetrics replication;
     private final VacuumMetrics vacuums;
 
@@ -33,7 +33,7 @@ public final class VolumeMetrics {
     public VolumeMetrics(PrometheusRegistry registry) {
         this.registry = registry;
         requests = new RequestMetrics(registry, PREFIX);
-        copiedWriteSeconds = requests.secondsOf("writeToReplicas");
+        replicatedWriteSeconds = requests.secondsOf("writeToReplicas");
         replication = new ReplicationMetrics(this);
         vacuums = new VacuumMetrics(this);
         localWriteSeconds = requests.secondsOf("writeToLocalDisk");
@@ -87,7 +87,7 @@ public final class VolumeMetrics {
 
     /** Records the time taken for all other replicas to store a write. */
     public void replicatedWrite(long nanos) {
-        copiedWriteSeconds.observe(nanos / NANOS_PER_SECOND);
+        replicatedWriteSeconds.observe(nanos / NANOS_PER_SECOND);
     }
 
     /** Records a write that failed on at least one other replica. */
@@ -121,7 +121,7 @@ public final class VolumeMetrics {
         events.labelValues("errorGetInternal").inc();
     }
 
-    public void damagedRecord() {
+    public void corruptRecord() {
         invalidNeedles.increment();
         events.labelValues("errorCRC").inc();
     }
@@ -131,11 +131,11 @@ public final class VolumeMetrics {
         events.labelValues("errorWriteToLocalDisk").inc();
     }
 
-    public void uploadHeldBack() {
+    public void uploadThrottled() {
         events.labelValues("uploadLimitCondition").inc();
     }
 
-    public void downloadHeldBack() {
+    public void downloadThrottled() {
         events.labelValues("downloadLimitCondition").inc();
     }
 

@@ -40,7 +40,7 @@ final class LineQuery {
             JsonNode object;
             try {
                 object = JSON.readTree(line);
-            } catch (JacksonException noJson) {
+            } catch (JacksonException invalidJson) {
                 return;
             }
             if (object.isObject() && matches(object)) append(object, result);
@@ -72,7 +72,7 @@ final class LineQuery {
         if (value.isNumber()) {
             try {
                 return compare(operand, value.decimalValue().compareTo(new BigDecimal(filter.getValue())));
-            } catch (NumberFormatException noNumber) {
+            } catch (NumberFormatException notANumber) {
                 return false;
             }
         }

@@ -94,7 +94,7 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     private static void sendAll(Volume volume, StreamingResponse<ReadAllNeedlesResponse> response) throws StatusException, IOException {
-        try (PinnedFiles files = volume.filesInUse().orElseThrow(() -> volumeNotFound("not found volume id " + volume.id()))) {
+        try (PinnedFiles files = volume.pinFiles().orElseThrow(() -> volumeNotFound("not found volume id " + volume.id()))) {
             long rows = Math.min(files.expected().idx(), files.found().idx()) / IndexRow.BYTES;
             RowsByOffset.walk(files.idx(), rows, (_, keyBits, entry) -> {
                 if (!IndexEntry.isLive(entry) || !files.isLive(keyBits, entry)) return;
@@ -124,8 +124,8 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         FileId id;
         try {
             id = FileId.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw failed("\"" + text + "\" is not a valid file id: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw failed("\"" + text + "\" is not a valid file id: " + invalid.getMessage());
         }
         if (!(mounted(id.volume()).find(id.key()) instanceof FindResult.Hit hit)) throw failed("file " + text + " was not found");
         try (FoundNeedle needle = hit.needle()) {

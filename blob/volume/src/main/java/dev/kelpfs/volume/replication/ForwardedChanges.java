@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class ForwardedChanges {
     /** A cached location may be stale, in which case it is looked up again. */
-    private static final int LOOKUPS = 2;
+    private static final int MAX_LOOKUPS = 2;
 
     private final PeerClient client;
     private final ReplicaLocator locations;
@@ -45,7 +45,7 @@ public final class ForwardedChanges {
         record Responded(PeerOutcome.Responded response) implements Result {}
 
         /** The master has no location for the volume. */
-        record Nowhere(String reason) implements Result {}
+        record NotFound(String reason) implements Result {}
 
         /** No server that hosts the volume responded, or its location is unknown. */
         record Unreachable(String reason) implements Result {}
@@ -73,33 +73,33 @@ public final class ForwardedChanges {
 
     private Result send(VolumeId volume, Function<String, PeerRequest> request) {
         String reason = "";
-        for (int lookup = 0; lookup < LOOKUPS; lookup++) {
+        for (int lookup = 0; lookup < MAX_LOOKUPS; lookup++) {
             switch (locations.locate(volume)) {
-                case LocationResult.Unknown(var why) -> {
-                    return new Result.Unreachable("volume " + volume + " is not on this server, and its location lookup failed: " + why);
+                case LocationResult.Unknown(var cause) -> {
+                    return new Result.Unreachable("volume " + volume + " is not on this server, and its location lookup failed: " + cause);
                 }
-                case LocationResult.Nowhere _ -> {
-                    return nowhere(volume);
+                case LocationResult.NotFound _ -> {
+                    return notFound(volume);
                 }
-                case LocationResult.At(var all) -> {
-                    List<String> holders = others(all);
-                    if (holders.isEmpty()) return nowhere(volume);
+                case LocationResult.Found(var all) -> {
+                    List<String> holders = otherServers(all);
+                    if (holders.isEmpty()) return notFound(volume);
                     for (String holder : holders) {
                         switch (exchange(request.apply(holder))) {
-                            case PeerOutcome.Responded answer -> {
-                                if (!ForwardedRequest.isVolumeAbsent(answer.headers())) return new Result.Responded(answer);
+                            case PeerOutcome.Responded response -> {
+                                if (!ForwardedRequest.isVolumeAbsent(response.headers())) return new Result.Responded(response);
                                 reason = holder + " no longer has the volume";
                             }
-                            case PeerOutcome.Failed(var kind, var why) -> {
+                            case PeerOutcome.Failed(var kind, var cause) -> {
                                 // Another server would just wait for the same replica.
-                                if (kind == PeerFailure.TIMEOUT) return unreachable(volume, why);
-                                reason = why;
+                                if (kind == PeerFailure.TIMEOUT) return unreachable(volume, cause);
+                                reason = cause;
                             }
                         }
                     }
                 }
             }
-            locations.forget(volume);
+            locations.invalidate(volume);
         }
         return unreachable(volume, reason);
     }
@@ -110,15 +110,15 @@ public final class ForwardedChanges {
         return outcome.join();
     }
 
-    private List<String> others(List<ReplicaLocation> holders) {
-        String own = self.get();
+    private List<String> otherServers(List<ReplicaLocation> holders) {
+        String selfUrl = self.get();
         List<String> urls = new ArrayList<>(holders.stream().map(ReplicaLocation::url).distinct().toList());
-        urls.remove(own);
+        urls.remove(selfUrl);
         return urls;
     }
 
-    private static Result nowhere(VolumeId volume) {
-        return new Result.Nowhere("volume " + volume + " is not on this server, and the master has no other location for it;" + " request a new assignment from the master");
+    private static Result notFound(VolumeId volume) {
+        return new Result.NotFound("volume " + volume + " is not on this server, and the master has no other location for it;" + " request a new assignment from the master");
     }
 
     private static Result unreachable(VolumeId volume, String reason) {

@@ -23,17 +23,17 @@ public final class ForwardedRequest {
     private ForwardedRequest() {}
 
     /** Returns whether a request was forwarded by another server. */
-    public static boolean is(Request request) {
+    public static boolean isForwarded(Request request) {
         return request.parameter(NAME).orElse("").equals("true");
     }
 
     /** Returns the response to a forwarded request for a volume that is not on this server. */
-    public static Response volumeIsAbsent() {
+    public static Response volumeAbsentResponse() {
         return Response.of(404).header(VOLUME, ABSENT);
     }
 
     /** Returns whether a response indicates that the volume is absent. */
-    public static boolean isVolumeAbsent(HttpHeaders answer) {
-        return ABSENT.contentEquals(answer.get(VOLUME, ""));
+    public static boolean isVolumeAbsent(HttpHeaders responseHeaders) {
+        return ABSENT.contentEquals(responseHeaders.get(VOLUME, ""));
     }
 }

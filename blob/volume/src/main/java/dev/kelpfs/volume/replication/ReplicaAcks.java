@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 
 /** Collects the responses from all peers to one write or delete. Thread-safe. */
 final class ReplicaAcks {
-    private final Consumer<ReplicationResult> then;
+    private final Consumer<ReplicationResult> callback;
     @GuardedBy("this")
     private final List<String> failures = new ArrayList<>(0);
     @GuardedBy("this")
-    private int missing;
+    private int pending;
     @GuardedBy("this")
     private long deletedBytes;
 
@@ -30,10 +30,10 @@ final class ReplicaAcks {
      *
      * @param expected the number of peers; at least 1
      */
-    ReplicaAcks(int expected, Consumer<ReplicationResult> then) {
+    ReplicaAcks(int expected, Consumer<ReplicationResult> callback) {
         if (expected < 1) throw new IllegalArgumentException("at least one peer is required");
-        this.missing = expected;
-        this.then = then;
+        this.pending = expected;
+        this.callback = callback;
     }
 
     void add(Result result) {
@@ -41,11 +41,11 @@ final class ReplicaAcks {
         synchronized (this) {
             if (!result.failure.isEmpty()) failures.add(result.failure);
             deletedBytes = Math.max(deletedBytes, result.deletedBytes);
-            if (--missing > 0) return;
+            if (--pending > 0) return;
             outcome = failures.isEmpty()
-                    ? new ReplicationResult.Everywhere(deletedBytes)
+                    ? new ReplicationResult.Replicated(deletedBytes)
                     : new ReplicationResult.Failed(String.join("; ", failures));
         }
-        then.accept(outcome);
+        callback.accept(outcome);
     }
 }

@@ -9,12 +9,12 @@ public sealed interface ReplicaPeers {
      *
      * @param urls the {@code host:port} of each peer
      */
-    record At(List<String> urls) implements ReplicaPeers {
-        public At {
+    record Available(List<String> urls) implements ReplicaPeers {
+        public Available {
             urls = List.copyOf(urls);
         }
     }
 
     /** There are too few peers or they are unknown, so writes must be rejected. The reason is used in messages. */
-    record Lacking(String reason) implements ReplicaPeers {}
+    record Insufficient(String reason) implements ReplicaPeers {}
 }

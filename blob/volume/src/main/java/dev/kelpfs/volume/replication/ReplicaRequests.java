@@ -34,10 +34,10 @@ final class ReplicaRequests {
     }
 
     /** Builds the same request for each peer. */
-    List<PeerRequest> write(ReplicaWrite copy, List<String> peers, String requestId) {
-        String target = copy.rawPath() + "?type=replicate&ttl=" + copy.ttl() + "&ts=" + copy.modifiedEpochSeconds()
-                + (copy.fsync() ? "&fsync=true" : "") + (copy.manifest() ? "&cm=true" : "");
-        return form(copy, peers, target, requestId, List.of(), copy.fsync() ? SYNC_TIMEOUT : TIMEOUT);
+    List<PeerRequest> write(ReplicaWrite write, List<String> peers, String requestId) {
+        String target = write.rawPath() + "?type=replicate&ttl=" + write.ttl() + "&ts=" + write.modifiedEpochSeconds()
+                + (write.fsync() ? "&fsync=true" : "") + (write.manifest() ? "&cm=true" : "");
+        return form(write, peers, target, requestId, List.of(), write.fsync() ? SYNC_TIMEOUT : TIMEOUT);
     }
 
     /**
@@ -45,23 +45,23 @@ final class ReplicaRequests {
      *
      * @param query the client's URL-encoded query string
      */
-    PeerRequest forwardedWrite(ReplicaWrite copy, String peer, String query, String md5, String requestId) {
-        List<String> more = md5.isEmpty() ? List.of() : List.of("Content-MD5", md5);
-        return form(copy, List.of(peer), forwarded(copy.rawPath(), query), requestId, more, FORWARD_TIMEOUT).getFirst();
+    PeerRequest forwardedWrite(ReplicaWrite write, String peer, String query, String md5, String requestId) {
+        List<String> extraHeaders = md5.isEmpty() ? List.of() : List.of("Content-MD5", md5);
+        return form(write, List.of(peer), forwarded(write.rawPath(), query), requestId, extraHeaders, FORWARD_TIMEOUT).getFirst();
     }
 
     private List<PeerRequest> form(
-            ReplicaWrite copy, List<String> peers, String target, String requestId, List<String> more, Duration timeout) {
+            ReplicaWrite write, List<String> peers, String target, String requestId, List<String> extraHeaders, Duration timeout) {
         String boundary = Long.toHexString(random.nextLong()) + Long.toHexString(random.nextLong());
-        List<ByteBuf> body = new ArrayList<>(copy.data().size() + 2);
-        body.add(text("--" + boundary + "\r\n" + partHead(copy) + "\r\n"));
-        for (ByteBuffer piece : copy.data()) body.add(Unpooled.wrappedBuffer(piece));
+        List<ByteBuf> body = new ArrayList<>(write.data().size() + 2);
+        body.add(text("--" + boundary + "\r\n" + partHead(write) + "\r\n"));
+        for (ByteBuffer piece : write.data()) body.add(Unpooled.wrappedBuffer(piece));
         body.add(text("\r\n--" + boundary + "--\r\n"));
-        List<String> headers = new ArrayList<>(more);
+        List<String> headers = new ArrayList<>(extraHeaders);
         headers.add("Content-Type");
         headers.add("multipart/form-data; boundary=" + boundary);
-        addCommon(headers, copy.token(), requestId);
-        for (Map.Entry<String, String> pair : copy.pairs().entrySet()) {
+        addCommon(headers, write.token(), requestId);
+        for (Map.Entry<String, String> pair : write.pairs().entrySet()) {
             if (!Response.isHeaderName(pair.getKey())) continue;
             headers.add(UserMetadata.PREFIX + pair.getKey());
             headers.add(HeaderText.toWire(pair.getValue()));
@@ -85,8 +85,8 @@ final class ReplicaRequests {
      *
      * @param extraHeaders alternating header names and values
      */
-    PeerRequest forwardedDelete(String rawPath, String peer, String query, String token, List<String> more, String requestId) {
-        List<String> headers = new ArrayList<>(more);
+    PeerRequest forwardedDelete(String rawPath, String peer, String query, String token, List<String> extraHeaders, String requestId) {
+        List<String> headers = new ArrayList<>(extraHeaders);
         addCommon(headers, token, requestId);
         return new PeerRequest(HttpMethod.DELETE, peer, forwarded(rawPath, query), headers, List.of(), FORWARD_TIMEOUT);
     }
@@ -104,12 +104,12 @@ final class ReplicaRequests {
         headers.add(requestId);
     }
 
-    private static String partHead(ReplicaWrite copy) {
+    private static String partHead(ReplicaWrite write) {
         StringBuilder head = new StringBuilder("Content-Disposition: form-data; name=\"file\"; ");
-        appendFileName(head, copy.name());
+        appendFileName(head, write.name());
         head.append("\r\n");
-        if (!copy.mime().isEmpty()) head.append("Content-Type: ").append(copy.mime()).append("\r\n");
-        if (copy.compressed()) head.append("Content-Encoding: gzip\r\n");
+        if (!write.mime().isEmpty()) head.append("Content-Type: ").append(write.mime()).append("\r\n");
+        if (write.compressed()) head.append("Content-Encoding: gzip\r\n");
         return head.toString();
     }
 

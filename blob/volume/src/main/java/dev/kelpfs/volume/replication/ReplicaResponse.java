@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * @param reason the error message; empty for 201 and 204
  */
 public record ReplicaResponse(int status, String reason) {
-    private static final int FIRST_FAILURE = 300;
+    private static final int MIN_ERROR_STATUS = 300;
     private static final int MAX_CHARS = 1000;
 
     /** Encodes the response. */
@@ -28,7 +28,7 @@ public record ReplicaResponse(int status, String reason) {
     static String writeError(ByteBuf in) {
         if (in.readableBytes() < Short.BYTES) return "sent a response without a status";
         int status = in.readUnsignedShort();
-        if (status < FIRST_FAILURE) return "";
+        if (status < MIN_ERROR_STATUS) return "";
         return "returned " + status + ": " + in.readCharSequence(in.readableBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -32,26 +32,26 @@ public final class ReplicaWriteMessage {
     private ReplicaWriteMessage() {}
 
     /** Returns whether a write can be sent as a message. */
-    static boolean canEncode(ReplicaWrite copy) {
-        if (copy.fsync() || copy.manifest() || copy.rawPath().indexOf('%') >= 0 || copy.pairs().size() > MAX_PAIRS) return false;
+    static boolean canEncode(ReplicaWrite write) {
+        if (write.fsync() || write.manifest() || write.rawPath().indexOf('%') >= 0 || write.pairs().size() > MAX_PAIRS) return false;
         long bytes = 0;
-        for (ByteBuffer piece : copy.data()) bytes += piece.remaining();
+        for (ByteBuffer piece : write.data()) bytes += piece.remaining();
         return bytes <= MAX_DATA_BYTES;
     }
 
-    static void write(ReplicaWrite copy, ByteBuf out) {
-        text(copy.rawPath(), out);
-        text(copy.token(), out);
-        out.writeLong(copy.modifiedEpochSeconds()).writeInt(copy.ttl().toWire()).writeBoolean(copy.compressed());
-        text(copy.name(), out);
-        text(copy.mime(), out);
-        out.writeInt(copy.pairs().size());
-        copy.pairs().forEach((name, value) -> {
+    static void write(ReplicaWrite write, ByteBuf out) {
+        text(write.rawPath(), out);
+        text(write.token(), out);
+        out.writeLong(write.modifiedEpochSeconds()).writeInt(write.ttl().toWire()).writeBoolean(write.compressed());
+        text(write.name(), out);
+        text(write.mime(), out);
+        out.writeInt(write.pairs().size());
+        write.pairs().forEach((name, value) -> {
             text(name, out);
             text(value, out);
         });
-        out.writeInt(copy.checksum());
-        for (ByteBuffer piece : copy.data()) out.writeBytes(piece.duplicate());
+        out.writeInt(write.checksum());
+        for (ByteBuffer piece : write.data()) out.writeBytes(piece.duplicate());
     }
 
     /**
@@ -73,8 +73,8 @@ public final class ReplicaWriteMessage {
             List<ByteBuffer> data = in.isReadable() ? List.of(in.nioBuffer()) : List.of();
             return new ReplicaWrite(
                     path, data, checksum, compressed, false, name, mime, pairs, modifiedEpochSeconds, ttl, false, token);
-        } catch (IndexOutOfBoundsException cut) {
-            throw new IllegalArgumentException("truncated replica write message", cut);
+        } catch (IndexOutOfBoundsException truncated) {
+            throw new IllegalArgumentException("truncated replica write message", truncated);
         }
     }
 

@@ -7,7 +7,7 @@ public sealed interface ReplicationResult {
      *
      * @param deletedBytes body size of a record deleted on another server, or 0 if there was none
      */
-    record Everywhere(long deletedBytes) implements ReplicationResult {}
+    record Replicated(long deletedBytes) implements ReplicationResult {}
 
     /** Some servers did not apply the change or did not respond. The reason lists them and is used in messages. */
     record Failed(String reason) implements ReplicationResult {}

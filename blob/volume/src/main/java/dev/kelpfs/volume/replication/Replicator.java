@@ -64,32 +64,32 @@ public final class Replicator {
      *
      * @param replicaCount the required number of replicas, including this one
      */
-    public Optional<List<String>> cachedPeers(VolumeId volume, int copies) {
-        return locations.known(volume).map(this::others).filter(urls -> urls.size() + 1 >= copies);
+    public Optional<List<String>> cachedPeers(VolumeId volume, int replicaCount) {
+        return locations.cached(volume).map(this::otherServers).filter(urls -> urls.size() + 1 >= replicaCount);
     }
 
     /** Returns the peers of a local volume, querying a master if too few are cached. May block. */
-    public ReplicaPeers peers(VolumeId volume, int copies) {
-        ReplicaPeers known = locatePeers(volume, copies);
-        if (known instanceof ReplicaPeers.At) return known;
-        locations.forget(volume);
-        return locatePeers(volume, copies);
+    public ReplicaPeers peers(VolumeId volume, int replicaCount) {
+        ReplicaPeers known = locatePeers(volume, replicaCount);
+        if (known instanceof ReplicaPeers.Available) return known;
+        locations.invalidate(volume);
+        return locatePeers(volume, replicaCount);
     }
 
-    private ReplicaPeers locatePeers(VolumeId volume, int copies) {
+    private ReplicaPeers locatePeers(VolumeId volume, int replicaCount) {
         return switch (locations.locate(volume)) {
-            case LocationResult.At(var holders) -> {
-                List<String> urls = others(holders);
-                yield urls.size() + 1 >= copies ? new ReplicaPeers.At(urls) : tooFew(volume, urls, copies);
+            case LocationResult.Found(var holders) -> {
+                List<String> urls = otherServers(holders);
+                yield urls.size() + 1 >= replicaCount ? new ReplicaPeers.Available(urls) : tooFew(volume, urls, replicaCount);
             }
-            case LocationResult.Nowhere _ -> tooFew(volume, List.of(), copies);
+            case LocationResult.NotFound _ -> tooFew(volume, List.of(), replicaCount);
             case LocationResult.Unknown(var reason) ->
-                new ReplicaPeers.Lacking("volume " + volume + " has replication copy count " + copies + ", and the lookup of its other replicas failed: " + reason);
+                new ReplicaPeers.Insufficient("volume " + volume + " has replication copy count " + replicaCount + ", and the lookup of its other replicas failed: " + reason);
         };
     }
 
-    private static ReplicaPeers tooFew(VolumeId volume, List<String> urls, int copies) {
-        return new ReplicaPeers.Lacking("replicating operations [" + (urls.size() + 1) + "] is less than volume " + volume + " replication copy count [" + copies + "]; the master lists it on this server" + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls)) + "; write to another volume, or restore the missing server");
+    private static ReplicaPeers tooFew(VolumeId volume, List<String> urls, int replicaCount) {
+        return new ReplicaPeers.Insufficient("replicating operations [" + (urls.size() + 1) + "] is less than volume " + volume + " replication copy count [" + replicaCount + "]; the master lists it on this server" + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls)) + "; write to another volume, or restore the missing server");
     }
 
     /** Returns the forwarder for changes to non-local volumes. */
@@ -97,12 +97,12 @@ public final class Replicator {
         return new ForwardedChanges(client, locations, self, requestIds, requests);
     }
 
-    private List<String> others(List<ReplicaLocation> holders) {
-        String own = self.get();
+    private List<String> otherServers(List<ReplicaLocation> holders) {
+        String selfUrl = self.get();
         // Runs on every write; a loop is much faster than a stream.
         List<String> urls = new ArrayList<>(holders.size());
         for (ReplicaLocation holder : holders) {
-            if (!holder.url().equals(own) && !urls.contains(holder.url())) urls.add(holder.url());
+            if (!holder.url().equals(selfUrl) && !urls.contains(holder.url())) urls.add(holder.url());
         }
         return urls;
     }
@@ -113,49 +113,49 @@ public final class Replicator {
      * @param callback called once, on an event loop or this thread, and must not block; the data is no longer accessed
      *     afterwards
      */
-    public void write(VolumeId volume, ReplicaWrite copy, List<String> peers, Consumer<ReplicationResult> then) {
-        ReplicaAcks acks = begin(volume, Operation.WRITE, peers.size(), then);
-        boolean small = ReplicaWriteMessage.canEncode(copy);
-        List<String> rest = small ? new ArrayList<>(0) : peers;
+    public void write(VolumeId volume, ReplicaWrite write, List<String> peers, Consumer<ReplicationResult> callback) {
+        ReplicaAcks acks = begin(volume, Operation.WRITE, peers.size(), callback);
+        boolean small = ReplicaWriteMessage.canEncode(write);
+        List<String> formPeers = small ? new ArrayList<>(0) : peers;
         if (small) {
             for (String peer : peers) {
-                boolean sent = client.sendMessage(peer, out -> ReplicaWriteMessage.write(copy, out), ReplicaRequests.TIMEOUT,
-                        new MessageResponse(peer, copy, acks));
-                if (!sent) rest.add(peer);
+                boolean sent = client.sendMessage(peer, out -> ReplicaWriteMessage.write(write, out), ReplicaRequests.TIMEOUT,
+                        new MessageResponse(peer, write, acks));
+                if (!sent) formPeers.add(peer);
             }
         }
-        if (!rest.isEmpty()) writeByForm(copy, rest, acks);
+        if (!formPeers.isEmpty()) writeByForm(write, formPeers, acks);
     }
 
-    private void writeByForm(ReplicaWrite copy, List<String> peers, ReplicaAcks acks) {
-        send(Operation.WRITE, requests.write(copy, peers, requestIds.get().toString()),
-                answer -> PeerResponses.writeError(answer, copy.checksum()), acks);
+    private void writeByForm(ReplicaWrite write, List<String> peers, ReplicaAcks acks) {
+        send(Operation.WRITE, requests.write(write, peers, requestIds.get().toString()),
+                response -> PeerResponses.writeError(response, write.checksum()), acks);
     }
 
     /** Handles a peer's response to a write that was sent as a message. */
     private final class MessageResponse implements PeerResponseCallback {
         private final String peer;
-        private final ReplicaWrite copy;
+        private final ReplicaWrite write;
         private final ReplicaAcks acks;
 
-        MessageResponse(String peer, ReplicaWrite copy, ReplicaAcks acks) {
+        MessageResponse(String peer, ReplicaWrite write, ReplicaAcks acks) {
             this.peer = peer;
-            this.copy = copy;
+            this.write = write;
             this.acks = acks;
         }
 
         @Override
         public void responded(ByteBuf content) {
-            String refusal = ReplicaResponse.writeError(content);
-            if (!refusal.isEmpty()) metrics.refused(Operation.WRITE);
-            acks.add(refusal.isEmpty() ? ReplicaAcks.Result.DONE : new ReplicaAcks.Result(peer + " " + refusal, 0));
+            String error = ReplicaResponse.writeError(content);
+            if (!error.isEmpty()) metrics.rejected(Operation.WRITE);
+            acks.add(error.isEmpty() ? ReplicaAcks.Result.DONE : new ReplicaAcks.Result(peer + " " + error, 0));
         }
 
         @Override
         public void failed(PeerFailure kind, String reason) {
             if (kind == PeerFailure.BROKEN) {
                 // The write is idempotent, and a new connection may succeed.
-                writeByForm(copy, List.of(peer), acks);
+                writeByForm(write, List.of(peer), acks);
                 return;
             }
             metrics.failed(Operation.WRITE, kind);
@@ -172,34 +172,34 @@ public final class Replicator {
         return outcome.join();
     }
 
-    private ReplicaAcks begin(VolumeId volume, Operation operation, int peers, Consumer<ReplicationResult> then) {
+    private ReplicaAcks begin(VolumeId volume, Operation operation, int peers, Consumer<ReplicationResult> callback) {
         long startNanos = ticker.nanos();
-        metrics.begun(peers);
+        metrics.started(peers);
         return new ReplicaAcks(peers, outcome -> {
             boolean failed = outcome instanceof ReplicationResult.Failed;
             metrics.ended(operation, !failed, ticker.nanos() - startNanos);
             if (outcome instanceof ReplicationResult.Failed(var reason)) {
                 LOG.warn("{} on volume {} did not reach all replicas: {}", operation.label(), volume, reason);
-                locations.forget(volume);
+                locations.invalidate(volume);
             }
-            then.accept(outcome);
+            callback.accept(outcome);
         });
     }
 
-    private void send(Operation operation, List<PeerRequest> all, Function<PeerOutcome.Responded, String> refusal, ReplicaAcks acks) {
+    private void send(Operation operation, List<PeerRequest> all, Function<PeerOutcome.Responded, String> error, ReplicaAcks acks) {
         for (PeerRequest request : all) {
-            client.send(request, outcome -> acks.add(resultOf(request.peer(), outcome, operation, refusal)));
+            client.send(request, outcome -> acks.add(resultOf(request.peer(), outcome, operation, error)));
         }
     }
 
     private ReplicaAcks.Result resultOf(String peer, PeerOutcome outcome, Operation operation,
-            Function<PeerOutcome.Responded, String> refusal) {
+            Function<PeerOutcome.Responded, String> error) {
         return switch (outcome) {
-            case PeerOutcome.Responded answer -> {
-                String reason = refusal.apply(answer);
-                if (!reason.isEmpty()) metrics.refused(operation);
+            case PeerOutcome.Responded response -> {
+                String reason = error.apply(response);
+                if (!reason.isEmpty()) metrics.rejected(operation);
                 yield reason.isEmpty()
-                        ? new ReplicaAcks.Result("", operation == Operation.DELETE ? PeerResponses.deletedBytes(answer) : 0)
+                        ? new ReplicaAcks.Result("", operation == Operation.DELETE ? PeerResponses.deletedBytes(response) : 0)
                         : new ReplicaAcks.Result(peer + " " + reason, 0);
             }
             case PeerOutcome.Failed(var kind, var reason) -> {

@@ -31,8 +31,8 @@ public final class BackgroundScrub implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScrub.class);
     private static final String MODE = "BACKGROUND";
     /** Interval between checks for volumes that are due, and the initial delay after startup. */
-    private static final Duration PERIOD = Duration.ofMinutes(10);
-    private static final Duration BETWEEN_SCRUBS = Duration.ofDays(7);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration SCRUB_INTERVAL = Duration.ofDays(7);
 
     private final Store store;
     private final RecordHealing healing;
@@ -59,7 +59,7 @@ public final class BackgroundScrub implements AutoCloseable {
         this.random = random;
         this.scrub = new Scrub(ticker, Sleeper.sleeping());
         this.task = new PeriodicTask("background scrub", Thread.ofPlatform().name("kelp-background-scrub").daemon().factory(),
-                ticker, PERIOD, this::scrubDue).withoutInterrupts();
+                ticker, CHECK_INTERVAL, this::scrubDue).withoutInterrupts();
     }
 
     public BackgroundScrub start() {
@@ -77,7 +77,7 @@ public final class BackgroundScrub implements AutoCloseable {
         scrubbedNanos.keySet().retainAll(volumes.stream().map(Volume::id).toList());
         volumes.removeIf(volume -> {
             Long last = scrubbedNanos.get(volume.id());
-            return last != null && ticker.since(last).compareTo(BETWEEN_SCRUBS) < 0;
+            return last != null && ticker.since(last).compareTo(SCRUB_INTERVAL) < 0;
         });
         // Shuffle so that frequent restarts cannot starve some volumes.
         Collections.shuffle(volumes, random);
@@ -92,9 +92,9 @@ public final class BackgroundScrub implements AutoCloseable {
             if (!(result instanceof ScrubResult.Scrubbed scrubbed)) return;
             metrics.ended(MODE);
             if (scrubbed.problems() == 0) return;
-            metrics.foundBroken(MODE);
+            metrics.foundCorrupt(MODE);
             LOG.error("{} has {} problems; first: {}", volume, scrubbed.problems(), scrubbed.details().getFirst());
-            healing.heal(volume, scrubbed.damagedKeys());
+            healing.heal(volume, scrubbed.corruptKeys());
         } catch (IOException unreadable) {
             LOG.error("failed to scrub {}: {}", volume, unreadable.getMessage());
         }

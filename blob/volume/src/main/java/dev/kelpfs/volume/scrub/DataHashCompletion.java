@@ -50,7 +50,7 @@ public final class DataHashCompletion implements AutoCloseable {
 
     private void completeAll() {
         for (Volume volume : store.volumes()) {
-            if (volume.placement().copies() > 1 && !task.isClosed()) complete(volume);
+            if (volume.placement().replicaCount() > 1 && !task.isClosed()) complete(volume);
         }
     }
 

@@ -50,18 +50,18 @@ import org.slf4j.LoggerFactory;
 public final class RecordHealing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordHealing.class);
     /** Maximum queue length. Dropped records are rediscovered by the next read or scrub. */
-    private static final int MAX_WAITING = 1_000;
-    private static final int CALL_MINUTES = 5;
+    private static final int MAX_QUEUED = 1_000;
+    private static final int RPC_TIMEOUT_MINUTES = 5;
 
     private final Store store;
     private final ReplicaLocator locations;
     private final Supplier<String> self;
     private final RpcChannels channels;
     private final ScrubMetrics metrics;
-    private final BlockingQueue<Damaged> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<CorruptRecord> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final Thread worker = Thread.ofVirtual().name("kelp-healing").unstarted(this::work);
 
-    private record Damaged(VolumeId volume, long keyBits) {}
+    private record CorruptRecord(VolumeId volume, long keyBits) {}
 
     /**
      * Creates a healer.
@@ -84,16 +84,16 @@ public final class RecordHealing implements AutoCloseable {
 
     /** Queues the repair of a record that a read found to be corrupt. Never blocks. */
     public void request(VolumeId volume, NeedleKey key) {
-        if (!waiting.offer(new Damaged(volume, key.bits()))) LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
+        if (!queue.offer(new CorruptRecord(volume, key.bits()))) LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
     }
 
     private void work() {
         try {
             while (true) {
-                List<Damaged> found = new ArrayList<>(List.of(waiting.take()));
-                waiting.drainTo(found);
+                List<CorruptRecord> found = new ArrayList<>(List.of(queue.take()));
+                queue.drainTo(found);
                 Map<VolumeId, Set<Long>> byVolume = new HashMap<>();
-                for (Damaged record : found) byVolume.computeIfAbsent(record.volume, _ -> new HashSet<>()).add(record.keyBits);
+                for (CorruptRecord record : found) byVolume.computeIfAbsent(record.volume, _ -> new HashSet<>()).add(record.keyBits);
                 byVolume.forEach((id, keys) -> store.volume(id).ifPresent(volume -> heal(volume, keys)));
             }
         } catch (InterruptedException closed) {
@@ -108,23 +108,23 @@ public final class RecordHealing implements AutoCloseable {
      * @return the number of records that are now intact or were deleted in the meantime
      */
     public int heal(Volume volume, Collection<Long> keys) {
-        if (keys.isEmpty() || !(locations.locate(volume.id()) instanceof LocationResult.At(var holders))) return 0;
-        Set<Long> left = new HashSet<>(keys);
+        if (keys.isEmpty() || !(locations.locate(volume.id()) instanceof LocationResult.Found(var holders))) return 0;
+        Set<Long> remaining = new HashSet<>(keys);
         for (ReplicaLocation holder : holders) {
-            if (left.isEmpty()) break;
+            if (remaining.isEmpty()) break;
             if (holder.url().equals(self.get())) continue;
             try {
-                healFrom(holder.address(), volume, left);
+                healFrom(holder.address(), volume, remaining);
             } catch (StatusRuntimeException failed) {
                 LOG.warn("{}: failed to read the replica on {}: {}", volume, holder.url(), GrpcStatusText.of(failed.getStatus()));
             } catch (IOException failed) {
                 LOG.warn("{}: failed to repair corrupt records from {}: {}", volume, holder.url(), failed.getMessage());
             }
         }
-        int healed = new HashSet<>(keys).size() - left.size();
+        int healed = new HashSet<>(keys).size() - remaining.size();
         metrics.healed(healed);
         if (healed > 0) LOG.info("{}: repaired {} corrupt records from other replicas", volume, healed);
-        if (!left.isEmpty()) LOG.error("{}: {} corrupt records remain; no other replica has an intact copy", volume, left.size());
+        if (!remaining.isEmpty()) LOG.error("{}: {} corrupt records remain; no other replica has an intact copy", volume, remaining.size());
         return healed;
     }
 
@@ -133,20 +133,20 @@ public final class RecordHealing implements AutoCloseable {
      *
      * @param remaining the keys to repair; repaired keys are removed
      */
-    private void healFrom(ServerAddress holder, Volume volume, Set<Long> left) throws IOException {
+    private void healFrom(ServerAddress holder, Volume volume, Set<Long> remaining) throws IOException {
         VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(channels.to(holder));
         Path source = Path.of(holder.http());
-        for (Map.Entry<Long, Long> found : find(stub, volume, left).entrySet()) {
+        for (Map.Entry<Long, Long> found : find(stub, volume, remaining).entrySet()) {
             int bodyBytes = IndexEntry.bodyBytes(found.getValue());
             ReadNeedleBlobRequest request = ReadNeedleBlobRequest.newBuilder()
                     .setVolumeId(volume.id().bits()).setOffset(IndexEntry.offset(found.getValue())).setSize(bodyBytes).build();
-            ByteBuffer blob = stub.withDeadlineAfter(CALL_MINUTES, TimeUnit.MINUTES).readNeedleBlob(request)
+            ByteBuffer blob = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES).readNeedleBlob(request)
                     .getNeedleBlob().asReadOnlyByteBuffer();
             RawRecord record = RawRecord.of(blob, volume.version(), bodyBytes, source, IndexEntry.offset(found.getValue()));
             Optional<AppendResult> result = volume.records().restore(new NeedleKey(found.getKey()), record);
             boolean intact = result.isEmpty()
                     || result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged;
-            if (intact) left.remove(found.getKey());
+            if (intact) remaining.remove(found.getKey());
             else LOG.warn("{}: failed to replace a corrupt record: {}", volume, result.get());
         }
     }
@@ -157,23 +157,23 @@ public final class RecordHealing implements AutoCloseable {
      * @return the index entries of live files, by key
      */
     private static Map<Long, Long> find(VolumeServerBlockingStub stub, Volume volume, Set<Long> keys) {
-        ReadVolumeFileStatusResponse status = stub.withDeadlineAfter(CALL_MINUTES, TimeUnit.MINUTES)
+        ReadVolumeFileStatusResponse status = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.id().bits()).build());
         CopyFileRequest request = CopyFileRequest.newBuilder()
                 .setVolumeId(volume.id().bits()).setExt(".idx").setCollection(volume.collection().text())
                 .setCompactionRevision(status.getCompactionRevision()).setStopOffset(status.getIdxFileSize()).build();
         Map<Long, Long> entries = new HashMap<>();
         ByteString rest = ByteString.EMPTY;
-        Iterator<CopyFileResponse> pieces = stub.withDeadlineAfter(CALL_MINUTES, TimeUnit.MINUTES).copyFile(request);
+        Iterator<CopyFileResponse> pieces = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES).copyFile(request);
         while (pieces.hasNext()) {
             ByteString known = rest.concat(pieces.next().getFileContent());
             ByteBuffer rows = known.asReadOnlyByteBuffer();
-            int whole = known.size() / IndexRow.BYTES * IndexRow.BYTES;
-            for (int at = 0; at < whole; at += IndexRow.BYTES) {
+            int completeBytes = known.size() / IndexRow.BYTES * IndexRow.BYTES;
+            for (int at = 0; at < completeBytes; at += IndexRow.BYTES) {
                 long keyBits = IndexRow.keyBits(rows, at);
                 if (keys.contains(keyBits)) entries.put(keyBits, IndexRow.entry(rows, at));
             }
-            rest = known.substring(whole);
+            rest = known.substring(completeBytes);
         }
         entries.values().removeIf(entry -> !IndexEntry.isLive(entry));
         return entries;

@@ -21,12 +21,12 @@ final class StatusJson {
      *
      * @param rejection why another cluster's leader is rejected; if empty, the field is omitted to match SeaweedFS
      */
-    static String of(StoreReport store, String refusal) {
+    static String of(StoreReport store, String rejection) {
         return new JsonObject()
                 .put("Version", KelpVersion.full())
                 .raw("DiskStatuses", JsonText.array(store.directories().stream().map(StatusJson::disk).toList()))
                 .raw("Volumes", JsonText.arrayOrNull(store.volumes().stream().map(StatusJson::volume).toList()))
-                .putIfAny("RefusedMaster", refusal)
+                .putIfAny("RefusedMaster", rejection)
                 .toString();
     }
 

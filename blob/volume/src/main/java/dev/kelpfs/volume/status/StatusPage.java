@@ -17,16 +17,16 @@ final class StatusPage {
      * @param master the master this server is registered with, or empty if none
      * @param rejection why another cluster's leader is rejected, or empty if none is
      */
-    static Response of(StoreReport store, String master, String refusal) {
+    static Response of(StoreReport store, String master, String rejection) {
         HtmlPage page = new HtmlPage("Kelp volume server")
                 .paragraph("Version " + KelpVersion.full() + ", " + (master.isEmpty() ? "no master" : "master " + master))
-                .badParagraph(refusal.isEmpty() ? "" : "Master rejected: " + refusal)
+                .badParagraph(rejection.isEmpty() ? "" : "Master rejected: " + rejection)
                 .heading("Disks")
                 .table("Directory", "Type", "Volumes", "Max volumes", "Free bytes", "Notes");
         for (DirectoryReport directory : store.directories()) {
-            String remarks = (directory.low() ? "low on space; " : "") + String.join("; ", directory.refused());
+            String notes = (directory.low() ? "low on space; " : "") + String.join("; ", directory.rejected());
             page.row(directory.path(), directory.diskType().readable(), directory.volumes(), directory.effectiveMaxVolumes(),
-                    directory.space().freeBytes(), remarks);
+                    directory.space().freeBytes(), notes);
         }
         page.heading("Volumes").table("ID", "Collection", "Bytes", "Files", "Deleted", "Replication", "TTL", "State");
         for (VolumeReport volume : store.volumes()) {

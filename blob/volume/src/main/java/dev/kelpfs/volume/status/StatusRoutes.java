@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * @param hidden handles the page's path when the page is disabled
  */
 public record StatusRoutes(
-        Store store, Supplier<Optional<ServerAddress>> master, Supplier<String> refusal, BooleanSupplier leaving, BooleanSupplier page,
+        Store store, Supplier<Optional<ServerAddress>> master, Supplier<String> rejection, BooleanSupplier leaving, BooleanSupplier page,
         EventLoopHandler hidden) {
     private static final String STATUS = "/status";
     private static final String HEALTH = "/healthz";
@@ -34,14 +34,14 @@ public record StatusRoutes(
 
     public void addTo(Routes.Builder routes) {
         routes.any(STATUS, EventLoopHandler.blocking(request -> {
-            String json = StatusJson.of(store.report(), refusal.get());
+            String json = StatusJson.of(store.report(), rejection.get());
             boolean pretty = !request.parameter("pretty").orElse("").isEmpty();
             return Response.json(200, pretty ? JsonText.indented(json) : json);
         }));
         EventLoopHandler health = exchange -> exchange.respond(Response.of(leaving.getAsBoolean() ? 503 : 200));
         routes.any(HEALTH, health).any(READINESS, health);
-        EventLoopHandler shown = EventLoopHandler.blocking(request ->
-                StatusPage.of(store.report(), master.get().map(ServerAddress::toString).orElse(""), refusal.get()));
-        routes.get(PAGE, exchange -> (page.getAsBoolean() ? shown : hidden).handle(exchange));
+        EventLoopHandler pageHandler = EventLoopHandler.blocking(request ->
+                StatusPage.of(store.report(), master.get().map(ServerAddress::toString).orElse(""), rejection.get()));
+        routes.get(PAGE, exchange -> (page.getAsBoolean() ? pageHandler : hidden).handle(exchange));
     }
 }

@@ -41,12 +41,12 @@ import org.junit.jupiter.api.Test;
  * mutating disk call.
  */
 class SavepointTest {
-    private static final Path COPIES = Path.of("/copies");
-    private static final Path MADE = Path.of("/made");
+    private static final Path BACKUP = Path.of("/copies");
+    private static final Path STAGED = Path.of("/made");
     private static final VolumeId CHANGED = new VolumeId(1);
     private static final VolumeId REPLACED = new VolumeId(2);
     private static final String LABEL = "the last backup";
-    private static final int LOSSES = 5;
+    private static final int POWER_LOSS_ROUNDS = 5;
 
     private static StoreEnvironment environment(Disk disk) {
         return new StoreEnvironment(disk, () -> Instant.ofEpochSecond(1_700_000_000), () -> 0, new SplittableRandom(1));
@@ -56,8 +56,8 @@ class SavepointTest {
         disk.createDirectories(directory);
         DataDirectoryOptions options = new DataDirectoryOptions(directory, DiskType.HDD, 3, new MinFreeSpace(0, 0), List.of());
         try (Store store = Store.open(StoreOptions.of(List.of(options)), environment(disk))) {
-            NewVolume wanted = new NewVolume(id, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
-            Volume volume = ((AllocateResult.Allocated) store.allocate(wanted)).volume();
+            NewVolume spec = new NewVolume(id, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
+            Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             for (long key : keys) {
                 volume.append(NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {(byte) key})).build(),
                         Durability.POWER_LOSS);
@@ -67,26 +67,26 @@ class SavepointTest {
 
     private static MemoryDisk disk() throws IOException {
         MemoryDisk disk = new MemoryDisk();
-        store(disk, COPIES, CHANGED, 1, 2);
-        store(disk, COPIES, REPLACED, 1, 2);
-        store(disk, MADE, REPLACED, 3);
+        store(disk, BACKUP, CHANGED, 1, 2);
+        store(disk, BACKUP, REPLACED, 1, 2);
+        store(disk, STAGED, REPLACED, 3);
         return disk;
     }
 
     /** An operation on the backup. */
-    private interface Work {
+    private interface BackupAction {
         void run(VolumeBackup backup) throws IOException;
     }
 
-    private static void with(Disk disk, Work work) throws IOException {
+    private static void with(Disk disk, BackupAction work) throws IOException {
         try (RpcChannels channels = new RpcChannels(server -> {
             throw new IllegalStateException("unexpected RPC to " + server);
-        }); VolumeBackup backup = VolumeBackup.open(COPIES, environment(disk), channels)) {
+        }); VolumeBackup backup = VolumeBackup.open(BACKUP, environment(disk), channels)) {
             work.run(backup);
         }
     }
 
-    private static void crash(FaultyDisk disk, Work work) {
+    private static void crash(FaultyDisk disk, BackupAction work) {
         try {
             with(disk, work);
         } catch (IOException | IllegalStateException crashed) {
@@ -97,60 +97,60 @@ class SavepointTest {
     private static void change(VolumeBackup backup) throws IOException {
         backup.setSavepoint(LABEL);
         backup.delete(CHANGED, new long[] {1});
-        backup.take(new VolumeFiles(new VolumeName(CollectionName.DEFAULT, REPLACED), MADE, MADE));
+        backup.adopt(new VolumeFiles(new VolumeName(CollectionName.DEFAULT, REPLACED), STAGED, STAGED));
         // The next run makes further changes.
         backup.setSavepoint(LABEL);
         backup.delete(REPLACED, new long[] {3});
     }
 
-    private static void isAsBefore(Disk left, String when) throws IOException {
-        with(left, backup -> {
+    private static void assertRollsBack(Disk recovered, String when) throws IOException {
+        with(recovered, backup -> {
             backup.rollBack(LABEL);
             for (VolumeId id : List.of(CHANGED, REPLACED)) {
                 for (long key = 1; key <= 3; key++) {
-                    boolean isThere = backup.has(new FileId(id, new NeedleKey(key), new Cookie(1)));
-                    assertThat(isThere).as("file " + key + " of volume " + id + " " + when).isEqualTo(key < 3);
+                    boolean exists = backup.has(new FileId(id, new NeedleKey(key), new Cookie(1)));
+                    assertThat(exists).as("file " + key + " of volume " + id + " " + when).isEqualTo(key < 3);
                 }
             }
             assertThat(backup.rollBack(LABEL)).as("second rollback " + when).isFalse();
         });
-        assertThat(left.exists(COPIES.resolve(Savepoint.DIRECTORY))).as(when).isFalse();
+        assertThat(recovered.exists(BACKUP.resolve(Savepoint.DIRECTORY))).as(when).isFalse();
     }
 
     /** Creates an identical disk on each call. */
-    private interface Disks {
+    private interface DiskFactory {
         MemoryDisk next() throws IOException;
     }
 
-    private static void everyCrash(Disks disks, Work work) throws IOException {
+    private static void crashAtEveryCall(DiskFactory disks, BackupAction work) throws IOException {
         FaultyDisk whole = new FaultyDisk(disks.next(), FaultPlan.NONE);
         with(whole, work);
         assertThat(whole.calls()).isGreaterThan(10);
         for (int call = 1; call <= whole.calls(); call++) {
             FaultyDisk crashing = new FaultyDisk(disks.next(), FaultPlan.crashAt(call, 1));
             crash(crashing, work);
-            isAsBefore(crashing.afterProcessDeath(), "after process death in call " + call);
+            assertRollsBack(crashing.afterProcessDeath(), "after process death in call " + call);
             SplittableRandom random = new SplittableRandom(call);
-            for (int loss = 0; loss < LOSSES; loss++) {
-                isAsBefore(crashing.afterPowerLoss(PowerLossChoices.random(random)), "after power loss " + loss + " in call " + call);
+            for (int loss = 0; loss < POWER_LOSS_ROUNDS; loss++) {
+                assertRollsBack(crashing.afterPowerLoss(PowerLossChoices.random(random)), "after power loss " + loss + " in call " + call);
             }
         }
     }
 
     @Test
-    void theStateComesBackAfterEveryCrashOfAnUpdate() throws IOException {
-        everyCrash(SavepointTest::disk, SavepointTest::change);
+    void rollsBackAfterAnyCrashDuringUpdate() throws IOException {
+        crashAtEveryCall(SavepointTest::disk, SavepointTest::change);
     }
 
     @Test
-    void theStateComesBackAfterEveryCrashOnTheWayBack() throws IOException {
+    void rollsBackAfterAnyCrashDuringRollback() throws IOException {
         FaultyDisk changed = new FaultyDisk(disk(), FaultPlan.NONE);
         with(changed, SavepointTest::change);
-        everyCrash(changed::afterProcessDeath, backup -> backup.rollBack(LABEL));
+        crashAtEveryCall(changed::afterProcessDeath, backup -> backup.rollBack(LABEL));
     }
 
     @Test
-    void aReleasedStateIsForgotten() throws IOException {
+    void releasedSavepointCannotBeRestored() throws IOException {
         MemoryDisk disk = disk();
         with(disk, SavepointTest::change);
         with(disk, VolumeBackup::releaseSavepoint);

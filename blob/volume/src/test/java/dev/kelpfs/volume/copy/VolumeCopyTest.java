@@ -59,7 +59,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class VolumeCopyTest {
     private static final int ANY_REVISION = -1;
     private static final String KEPT = "/3,01637037d6";
-    private static final String GONE = "/3,02637037d6";
+    private static final String DELETED = "/3,02637037d6";
     /** Marks a request as a replica write, so that the server applies it locally without replicating it. */
     private static final String REPLICATE = "?type=replicate";
     private static final byte[] SMALL = "hello".getBytes(StandardCharsets.US_ASCII);
@@ -78,8 +78,8 @@ class VolumeCopyTest {
         target = RunningServer.start(targetData);
         source.allocate(3, "001", "");
         put(source, KEPT, LARGE);
-        put(source, GONE, SMALL);
-        source.delete(GONE + REPLICATE);
+        put(source, DELETED, SMALL);
+        source.delete(DELETED + REPLICATE);
     }
 
     @AfterEach
@@ -89,7 +89,7 @@ class VolumeCopyTest {
     }
 
     @Test
-    void aCopyIsEqualToItsSource() throws Exception {
+    void copyMatchesSource() throws Exception {
         ReadVolumeFileStatusResponse original = status(source);
         VolumeCopyResponse end = copy(3);
 
@@ -99,14 +99,14 @@ class VolumeCopyTest {
         for (String file : List.of("3.dat", "3.idx", "3.vif")) {
             assertThat(Files.mismatch(sourceData.resolve(file), targetData.resolve(file))).as(file).isEqualTo(-1);
         }
-        assertThat(target.get(GONE).statusCode()).isEqualTo(404);
+        assertThat(target.get(DELETED).statusCode()).isEqualTo(404);
         assertThat(end.getLastAppendAtNs()).isPositive();
         assertThat(sync(target)).isEqualTo(sync(source));
         assertThat(names()).containsExactlyInAnyOrder("3.dat", "3.idx", "3.vif", "vol_dir.uuid", ".kelp-volume.lock", ".kelp-incoming");
     }
 
     @Test
-    void aCopyReplacesAnOlderOne() throws Exception {
+    void copyReplacesOlderReplica() throws Exception {
         copy(3);
         put(source, "/3,03637037d6", SMALL);
         copy(3);
@@ -115,7 +115,7 @@ class VolumeCopyTest {
     }
 
     @Test
-    void aFailedCopyKeepsTheOldReplica() throws Exception {
+    void failedCopyKeepsOldReplica() throws Exception {
         copy(3);
         source.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).build());
         assertThatThrownBy(() -> copy(3)).hasMessageContaining("not found volume id 3");
@@ -126,7 +126,7 @@ class VolumeCopyTest {
 
     /** Otherwise it would look like a normal replica but lack the files written since the copy started. */
     @Test
-    void aCopyThatIsCancelledAtItsEndIsNotServed(TestDirectory directory) throws Exception {
+    void copyCancelledAtLastStepIsNotServed(TestDirectory directory) throws Exception {
         StoreEnvironment environment =
                 new StoreEnvironment(RealDisk.create(), InstantSource.system(), Ticker.system(), new SplittableRandom(1));
         Path data = Files.createDirectory(directory.resolve("store"));
@@ -154,7 +154,7 @@ class VolumeCopyTest {
     }
 
     @Test
-    void filesAreSentAsTheyAre() throws Exception {
+    void copyFileStreamsRawFiles() throws Exception {
         CopyFileRequest whole = CopyFileRequest.newBuilder()
                 .setVolumeId(3).setExt(".dat").setCompactionRevision(ANY_REVISION).setStopOffset(Long.MAX_VALUE).build();
         List<CopyFileResponse> pieces = Lists.newArrayList(source.admin().copyFile(whole));
@@ -181,20 +181,20 @@ class VolumeCopyTest {
     }
 
     @Test
-    void aCopyFollowsItsSource() throws Exception {
+    void replicaTailsSource() throws Exception {
         put(source, "/3,05637037d6", SMALL);
         long copied = copy(3).getLastAppendAtNs();
         put(source, "/3,06637037d6", LARGE);
         put(source, "/3,07637037d6", new byte[0]);
         source.delete(KEPT + REPLICATE);
-        follow(copied);
+        tail(copied);
 
         assertThat(Arrays.equals(target.get("/3,06637037d6").body(), LARGE)).isTrue();
         assertThat(target.get("/3,07637037d6").statusCode()).as("an empty file").isEqualTo(200);
         assertThat(target.get(KEPT).statusCode()).as("a deleted file").isEqualTo(404);
         assertThat(digest(target)).isEqualTo(digest(source));
         long bytes = sync(target).getTailOffset();
-        follow(copied);
+        tail(copied);
         assertThat(sync(target).getTailOffset()).as("replaying the same changes is a no-op").isEqualTo(bytes);
 
         put(target, "/3,08637037d6", SMALL);
@@ -205,7 +205,7 @@ class VolumeCopyTest {
     }
 
     @Test
-    void changesSinceATimeAreSentAsBytes() {
+    void incrementalCopyStreamsChangesSinceTimestamp() {
         VolumeIncrementalCopyRequest all = VolumeIncrementalCopyRequest.newBuilder().setVolumeId(3).build();
         int bytes = Lists.newArrayList(source.admin().volumeIncrementalCopy(all)).stream()
                 .mapToInt(piece -> piece.getFileContent().size()).sum();
@@ -231,7 +231,7 @@ class VolumeCopyTest {
 
     /** Mimics a client that has decoded a volume from its shards on the client side. */
     @Test
-    void aVolumeThatIsSentFileByFileIsServedOnceItIsComplete() throws Exception {
+    void servesStagedVolumeOnceComplete() throws Exception {
         VolumeEcShardsToVolumeRequest complete =
                 VolumeEcShardsToVolumeRequest.newBuilder().setVolumeId(3).setFromStaged(true).setDiskType("hdd").build();
         assertThatThrownBy(() -> target.admin().volumeEcShardsToVolume(complete)).hasMessageContaining("no files of volume 3 have been uploaded");
@@ -244,31 +244,31 @@ class VolumeCopyTest {
         }
         target.admin().volumeEcShardsToVolume(complete);
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
-        assertThat(target.get(GONE).statusCode()).isEqualTo(404);
+        assertThat(target.get(DELETED).statusCode()).isEqualTo(404);
         assertThat(digest(target)).isEqualTo(digest(source));
     }
 
     /** Replays the calls of SeaweedFS's volume.move and checks the responses that it expects. */
     @Test
-    void theShellOfTheReferenceMovesAVolume() throws Exception {
-        VolumeStatusRequest question = VolumeStatusRequest.newBuilder().setVolumeId(3).build();
-        assertThat(source.admin().volumeStatus(question).getIsReadOnly()).isFalse();
+    void supportsSeaweedShellVolumeMove() throws Exception {
+        VolumeStatusRequest statusRequest = VolumeStatusRequest.newBuilder().setVolumeId(3).build();
+        assertThat(source.admin().volumeStatus(statusRequest).getIsReadOnly()).isFalse();
         source.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
         assertThatThrownBy(() -> status(target)).hasMessageContaining("not found volume id 3");
-        follow(copy(3).getLastAppendAtNs());
-        ReadVolumeFileStatusResponse there = status(source);
-        ReadVolumeFileStatusResponse here = status(target);
-        assertThat(here.getDatFileSize()).isGreaterThanOrEqualTo(there.getDatFileSize());
-        assertThat(here.getIdxFileSize()).isGreaterThanOrEqualTo(there.getIdxFileSize());
-        assertThat(here.getFileCount()).isGreaterThanOrEqualTo(there.getFileCount());
+        tail(copy(3).getLastAppendAtNs());
+        ReadVolumeFileStatusResponse sourceStatus = status(source);
+        ReadVolumeFileStatusResponse targetStatus = status(target);
+        assertThat(targetStatus.getDatFileSize()).isGreaterThanOrEqualTo(sourceStatus.getDatFileSize());
+        assertThat(targetStatus.getIdxFileSize()).isGreaterThanOrEqualTo(sourceStatus.getIdxFileSize());
+        assertThat(targetStatus.getFileCount()).isGreaterThanOrEqualTo(sourceStatus.getFileCount());
         source.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).setKeepRemoteData(true).build());
 
-        assertThat(target.admin().volumeStatus(question).getIsReadOnly()).as("the read-only flag is not copied").isFalse();
+        assertThat(target.admin().volumeStatus(statusRequest).getIsReadOnly()).as("the read-only flag is not copied").isFalse();
         put(target, "/3,09637037d6", SMALL);
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
     }
 
-    private void follow(long since) {
+    private void tail(long since) {
         target.admin().volumeTailReceiver(VolumeTailReceiverRequest.newBuilder().setVolumeId(3).setSinceNs(since)
                 .setSourceVolumeServer(source.address().withBothPorts()).setIdleTimeoutSeconds(1).build());
     }

@@ -18,7 +18,7 @@ class WrittenFileCheckTest {
     private static final byte[] PIECE = Seed.announced("WrittenFileCheckTest").bytes((1 << 20) + 1);
 
     @Test
-    void aFileIsReadBackInOrderWhileItIsWritten() throws Exception {
+    void readsBackSequentiallyWhileWriting() throws Exception {
         FileChecksum expected = new FileChecksum();
         try (DiskFile file = new MemoryDisk().open(Path.of("/copy"), Open.CREATE_NEW);
                 WrittenFileCheck check = new WrittenFileCheck(file, () -> false)) {
@@ -32,7 +32,7 @@ class WrittenFileCheckTest {
     }
 
     @Test
-    void aFailedSyncInTheMiddleFailsTheCopy() throws Exception {
+    void intermediateSyncFailureFailsCopy() throws Exception {
         try (DiskFile file = new FileWithFailingSync(new MemoryDisk().open(Path.of("/copy"), Open.CREATE_NEW));
                 WrittenFileCheck check = new WrittenFileCheck(file, () -> false)) {
             assertThatThrownBy(() -> {

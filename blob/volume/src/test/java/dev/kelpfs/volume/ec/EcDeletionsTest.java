@@ -77,13 +77,13 @@ class EcDeletionsTest {
      * shards.
      */
     @Test
-    void aHolderThatRefusesConnectionsDoesNotEndTheCallsToOthers(TestDirectory directory) throws Exception {
+    void unreachableHolderDoesNotAbortOtherCalls(TestDirectory directory) throws Exception {
         try (EcStore store = storeWithOneFile(); PortPair unused = PortPair.reserve();
-                RunningServer living = RunningServer.start(Files.createDirectory(directory.resolve("living")));
+                RunningServer live = RunningServer.start(Files.createDirectory(directory.resolve("living")));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime)) {
             ServerAddress dead = new ServerAddress("127.0.0.1", unused.http(), unused.grpc());
-            ShardLocations locations = new ShardLocations(_ -> Optional.of(Map.of(0, List.of(SELF, dead, living.address()))), () -> 0);
+            ShardLocations locations = new ShardLocations(_ -> Optional.of(Map.of(0, List.of(SELF, dead, live.address()))), () -> 0);
             EcDeletions deletions = new EcDeletions(new ShardCalls(channels), locations, _ -> false, SELF::http);
 
             assertThatNoException().isThrownBy(() -> deletions.delete(store.volume(NAME.id()).orElseThrow(), KEY));

@@ -20,12 +20,12 @@ class ShardLocationsTest {
 
     private final AtomicLong nowNanos = new AtomicLong();
     /** Permits for lookups that the master responds to. All other lookups block. */
-    private final Semaphore answered = new Semaphore(1);
-    private final AtomicInteger asked = new AtomicInteger();
+    private final Semaphore responsePermits = new Semaphore(1);
+    private final AtomicInteger lookups = new AtomicInteger();
     private final ShardLocations locations = new ShardLocations(_ -> {
-        asked.incrementAndGet();
-        answered.acquireUninterruptibly();
-        return Optional.of(on(asked.get()));
+        lookups.incrementAndGet();
+        responsePermits.acquireUninterruptibly();
+        return Optional.of(on(lookups.get()));
     }, nowNanos::get);
 
     /** Returns locations with shard 0 on a server whose port is the lookup's sequence number. */
@@ -34,63 +34,63 @@ class ShardLocationsTest {
     }
 
     @Test
-    void readsDoNotWaitForAMasterThatHangs() throws Exception {
+    void readsDoNotBlockOnHungMaster() throws Exception {
         assertThat(locations.holders(VOLUME)).isEqualTo(on(1));
-        later(9);
+        advanceSeconds(9);
         assertThat(locations.holders(VOLUME)).isEqualTo(on(1));
-        later(2);
+        advanceSeconds(2);
         for (int read = 0; read < 3; read++) assertThat(locations.holders(VOLUME)).as("while the master hangs").isEqualTo(on(1));
-        answered.release();
-        Await.until("the new location is known", Await.LONGEST, () -> locations.holders(VOLUME).equals(on(2)));
-        assertThat(asked).hasValue(2);
+        responsePermits.release();
+        Await.until("the new location is known", Await.MAX_TIMEOUT, () -> locations.holders(VOLUME).equals(on(2)));
+        assertThat(lookups).hasValue(2);
 
-        later(60);
-        answered.release();
+        advanceSeconds(60);
+        responsePermits.release();
         assertThat(locations.holders(VOLUME)).as("after a minute without reads").isEqualTo(on(3));
 
         locations.suspect(VOLUME);
-        assertThat(asked).as("lookup count, because the last lookup is too recent").hasValue(3);
-        later(2);
-        answered.release();
+        assertThat(lookups).as("lookup count, because the last lookup is too recent").hasValue(3);
+        advanceSeconds(2);
+        responsePermits.release();
         locations.suspect(VOLUME);
-        Await.until("the new location is known after a failed read", Await.LONGEST, () -> locations.holders(VOLUME).equals(on(4)));
+        Await.until("the new location is known after a failed read", Await.MAX_TIMEOUT, () -> locations.holders(VOLUME).equals(on(4)));
     }
 
     /** Servers look up shards at startup, when another server may still be starting. */
     @Test
-    void aFailedReadDoesNotGetTheSameHoldersAgain() throws Exception {
-        answered.release(2);
-        Map<Integer, List<ServerAddress>> wrong = locations.holders(VOLUME);
-        assertThat(locations.holdersInsteadOf(VOLUME, wrong)).isEqualTo(on(2));
-        assertThat(locations.holdersInsteadOf(VOLUME, wrong)).as("another read that failed with the same stale locations").isEqualTo(on(2));
+    void failedReadGetsFreshHolders() throws Exception {
+        responsePermits.release(2);
+        Map<Integer, List<ServerAddress>> stale = locations.holders(VOLUME);
+        assertThat(locations.holdersInsteadOf(VOLUME, stale)).isEqualTo(on(2));
+        assertThat(locations.holdersInsteadOf(VOLUME, stale)).as("another read that failed with the same stale locations").isEqualTo(on(2));
     }
 
     @Test
-    void aLookupThatBeganEarlierIsNotTakenForTheHoldersOfNow() throws Exception {
-        answered.drainPermits();
+    void freshLookupDoesNotReuseEarlierInFlightLookup() throws Exception {
+        responsePermits.drainPermits();
         Thread.ofVirtual().start(() -> locations.holders(VOLUME));
-        Await.until("the lookup has started", Await.LONGEST, () -> asked.get() == 1);
+        Await.until("the lookup has started", Await.MAX_TIMEOUT, () -> lookups.get() == 1);
         FutureTask<Map<Integer, List<ServerAddress>>> now = new FutureTask<>(() -> locations.holdersNow(VOLUME));
         Thread caller = Thread.ofPlatform().start(now);
-        Await.until("the caller blocks on that lookup", Await.LONGEST, () -> caller.getState() == Thread.State.BLOCKED);
-        answered.release(2);
+        Await.until("the caller blocks on that lookup", Await.MAX_TIMEOUT, () -> caller.getState() == Thread.State.BLOCKED);
+        responsePermits.release(2);
         assertThat(now.get()).isEqualTo(on(2));
     }
 
     @Test
-    void notEveryDeletionWaitsForMastersThatDoNotRespond() {
+    void rateLimitsLookupsWhileMastersAreUnresponsive() {
         ShardLocations withoutMasters = new ShardLocations(_ -> {
-            asked.incrementAndGet();
+            lookups.incrementAndGet();
             return Optional.empty();
         }, nowNanos::get);
         for (int deletion = 0; deletion < 3; deletion++) withoutMasters.holdersNow(VOLUME);
-        assertThat(asked).hasValue(1);
-        later(1);
+        assertThat(lookups).hasValue(1);
+        advanceSeconds(1);
         withoutMasters.holdersNow(VOLUME);
-        assertThat(asked).hasValue(2);
+        assertThat(lookups).hasValue(2);
     }
 
-    private void later(int seconds) {
+    private void advanceSeconds(int seconds) {
         nowNanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
     }
 }

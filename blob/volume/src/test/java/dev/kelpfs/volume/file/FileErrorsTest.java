@@ -46,7 +46,7 @@ class FileErrorsTest {
     }
 
     @Test
-    void overloadErrorsHaveARetryTime() throws Exception {
+    void overloadErrorsSetRetryAfter() throws Exception {
         for (String method : List.of("GET", "DELETE", "PUT")) {
             HttpResponse<String> busy = respond(method, 503);
             assertThat(busy.body()).isEqualTo("{\"error\":\"why\"}");
@@ -56,7 +56,7 @@ class FileErrorsTest {
     }
 
     @Test
-    void aReadThatFailedSaysSoInPlainText() throws Exception {
+    void readErrorsArePlainText() throws Exception {
         assertThat(respond("GET", 500).body()).isEqualTo("why\n");
         assertThat(respond("PUT", 500).body()).isEqualTo("{\"error\":\"why\"}");
     }

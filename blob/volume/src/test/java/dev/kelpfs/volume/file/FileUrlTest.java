@@ -21,7 +21,7 @@ class FileUrlTest {
         "/3,01637037d6_2         | 3,03637037d6 | ''    | ''",
         "/4294967299,01637037d6  | 3,01637037d6 | ''    | ''",
     })
-    void takesEveryFormApart(String path, String id, String extension, String name) {
+    void parsesAllUrlForms(String path, String id, String extension, String name) {
         FileUrl url = FileUrl.of(path);
 
         assertThat(url.id()).hasToString(id);
@@ -35,19 +35,19 @@ class FileUrlTest {
         "/3,ffffffffffffffff637037d6_1", "/a.b,c", "/3/01637037d6.jpg/name", "/3/4/5/6", "/3/4/5,01637037d6/7", "/favicon.ico",
         "/3,01637037d6.a,b", "/3,", "/-3,01637037d6", "/ 3,01637037d6"
     })
-    void refusesWhatIsNoId(String path) {
+    void rejectsInvalidIds(String path) {
         assertThatThrownBy(() -> FileUrl.of(path).id()).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void anUploadTakesTheKeyBehindTheLastComma() {
+    void uploadUsesKeyAfterLastComma() {
         assertThat(FileUrl.ofUpload("/3,01637037d6.txt").id()).hasToString("3,01637037d6");
         assertThat(FileUrl.ofUpload("/3/x,01637037d6").id()).hasToString("3,01637037d6");
         assertThatThrownBy(() -> FileUrl.ofUpload("/3/01637037d6").id()).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aTokenNamesTheTextWithoutDelta() {
+    void tokenSubjectIsRawIdWithoutDelta() {
         assertThat(FileUrl.of("/03/01637037D6_2/n").tokenSubject()).isEqualTo("03,01637037D6");
     }
 }

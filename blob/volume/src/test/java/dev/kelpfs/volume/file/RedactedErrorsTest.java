@@ -20,7 +20,7 @@ class RedactedErrorsTest {
         "/d/123 and /x/d/1/y are unrelated, /d/123 and /x/d/1/y are unrelated",
         ", null"
     })
-    void directoriesAreLeftOut(String reason, String told) {
-        assertThat(reasons.of(reason)).isEqualTo(told);
+    void redactsDirectories(String reason, String expected) {
+        assertThat(reasons.of(reason)).isEqualTo(expected);
     }
 }

@@ -39,11 +39,11 @@ import org.jspecify.annotations.Nullable;
 public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 60;
 
-    private final BlockingQueue<Heartbeat> beats = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Heartbeat> heartbeats = new LinkedBlockingQueue<>();
     private final BlockingQueue<VolumeMarkReadonlyRequest> marks = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> ends = new LinkedBlockingQueue<>();
     private final AtomicReference<StreamObserver<HeartbeatResponse>> stream = new AtomicReference<>();
-    private final Function<Heartbeat, List<HeartbeatResponse>> answers;
+    private final Function<Heartbeat, List<HeartbeatResponse>> responder;
     private final RpcServer server;
     private volatile List<String> holders = List.of();
     private final List<StreamObserver<LeaderView>> watchers = new CopyOnWriteArrayList<>();
@@ -53,8 +53,8 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
      */
     private volatile @Nullable LeaderView view;
 
-    private FakeMaster(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> answers) throws IOException {
-        this.answers = answers;
+    private FakeMaster(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> responder) throws IOException {
+        this.responder = responder;
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         server = RpcServer.start(runtime, RpcServerOptions.on(List.of(address)), List.of(this, new Masters()), () -> "id");
     }
@@ -64,16 +64,16 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
      *
      * @param port the gRPC port, or 0 for an ephemeral one
      */
-    public static FakeMaster start(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> answers)
+    public static FakeMaster start(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> responder)
             throws IOException {
-        return new FakeMaster(runtime, port, answers);
+        return new FakeMaster(runtime, port, responder);
     }
 
     /** Returns a responder that accepts every server and reports the given volume size limit. */
     public static Function<Heartbeat, List<HeartbeatResponse>> accepting(long volumeSizeLimit) {
-        HeartbeatResponse answer = HeartbeatResponse.newBuilder()
+        HeartbeatResponse response = HeartbeatResponse.newBuilder()
                 .setVolumeSizeLimit(volumeSizeLimit).setVolumeDigestSupported(true).build();
-        return beat -> beat.getIp().isEmpty() || !beat.hasVolumeDigest() ? List.of() : List.of(answer);
+        return beat -> beat.getIp().isEmpty() || !beat.hasVolumeDigest() ? List.of() : List.of(response);
     }
 
     /**
@@ -81,21 +81,21 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
      *
      * @return this
      */
-    public FakeMaster says(String cluster, ServerAddress leader, ServerAddress self) {
+    public FakeMaster advertise(String cluster, ServerAddress leader, ServerAddress self) {
         view = LeaderView.newBuilder().setClusterId(cluster).setTerm(1).setLeader(leader.withBothPorts())
                 .setSelf(self.withBothPorts()).addMembers(self.withBothPorts()).build();
-        tell();
+        publishView();
         return this;
     }
 
     /** Publishes the current leader view to all watchers again. */
-    public void tell() {
+    public void publishView() {
         watchers.forEach(watcher -> watcher.onNext(view));
     }
 
     /** Returns the number of heartbeats that the test has not consumed yet. */
     public int unreadHeartbeats() {
-        return beats.size();
+        return heartbeats.size();
     }
 
     private final class Masters extends MastersGrpc.MastersImplBase {
@@ -122,14 +122,14 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
 
     /** Waits for the next heartbeat and returns it. */
     public Heartbeat next() throws InterruptedException {
-        Heartbeat beat = beats.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        Heartbeat beat = heartbeats.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (beat == null) throw new AssertionError("no heartbeat within " + TIMEOUT_SECONDS + " s");
         return beat;
     }
 
     /** Waits for the next matching heartbeat, skipping any periodic ones that arrive in between. */
-    public Heartbeat next(String what, Predicate<Heartbeat> wanted) throws InterruptedException {
-        return Await.value(what, Await.LONGEST, () -> Optional.of(next()).filter(wanted));
+    public Heartbeat next(String what, Predicate<Heartbeat> matcher) throws InterruptedException {
+        return Await.value(what, Await.MAX_TIMEOUT, () -> Optional.of(next()).filter(matcher));
     }
 
     /** Waits for the next stream to end and returns how it ended. */
@@ -140,8 +140,8 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     }
 
     /** Sends an unsolicited response. */
-    public void say(HeartbeatResponse answer) {
-        stream.get().onNext(answer);
+    public void push(HeartbeatResponse response) {
+        stream.get().onNext(response);
     }
 
     @Override
@@ -150,8 +150,8 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
         return new StreamObserver<>() {
             @Override
             public void onNext(Heartbeat beat) {
-                beats.add(beat);
-                answers.apply(beat).forEach(out::onNext);
+                heartbeats.add(beat);
+                responder.apply(beat).forEach(out::onNext);
             }
 
             @Override
@@ -169,7 +169,7 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     }
 
     /** Makes every volume lookup return these servers. */
-    public void everythingIsOn(String... urls) {
+    public void setVolumeLocations(String... urls) {
         holders = List.of(urls);
     }
 

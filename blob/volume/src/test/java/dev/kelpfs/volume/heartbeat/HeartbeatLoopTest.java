@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatLoopTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final NodeIdentity NODE = new NodeIdentity("127.0.0.1", 8080, 18080, "127.0.0.1:8080", "n", "dc", "r");
 
     private static final Path DATA = Path.of("/data");
@@ -61,13 +61,13 @@ class HeartbeatLoopTest {
             assertThat(full.getId()).isEqualTo("n");
             assertThat(full.getVolumeDigest()).isEqualTo(7);
             assertThat(master.next().getHasNoEcShards()).isTrue();
-            Await.until("the settings are applied", LIMIT, () -> sizeLimit.get() == 1000);
-            Await.until("the master is known", LIMIT, () -> loop.master().equals(Optional.of(master.address())));
+            Await.until("the settings are applied", TIMEOUT, () -> sizeLimit.get() == 1000);
+            Await.until("the master is known", TIMEOUT, () -> loop.master().equals(Optional.of(master.address())));
         }
     }
 
     @Test
-    void changesAreReportedAtOnce() throws Exception {
+    void reportsChangesImmediately() throws Exception {
         snapshot.set(holding(1));
         try (FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
                 HeartbeatLoop loop = start(master.address())) {
@@ -82,39 +82,39 @@ class HeartbeatLoopTest {
     }
 
     @Test
-    void theFullListIsSentOnRequest() throws Exception {
+    void sendsFullListOnRequest() throws Exception {
         snapshot.set(holding(1, 2));
         try (FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
                 HeartbeatLoop loop = start(master.address())) {
             master.next();
             master.next();
-            Await.until("accepted", LIMIT, () -> loop.master().isPresent());
-            master.say(HeartbeatResponse.newBuilder().setResendFullVolumeList(true).build());
+            Await.until("accepted", TIMEOUT, () -> loop.master().isPresent());
+            master.push(HeartbeatResponse.newBuilder().setResendFullVolumeList(true).build());
             assertThat(master.next("the full list is sent", beat -> beat.getVolumesCount() > 0).getVolumesCount()).isEqualTo(2);
         }
     }
 
     @Test
-    void aStoppingServerDeregisters() throws Exception {
+    void deregistersOnShutdown() throws Exception {
         try (FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000))) {
             HeartbeatLoop loop = start(master.address());
             master.next();
             master.next();
             loop.close();
-            Heartbeat farewell = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
-            assertThat(farewell.getMaxVolumeCountsList()).isEmpty();
+            Heartbeat deregistration = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
+            assertThat(deregistration.getMaxVolumeCountsList()).isEmpty();
             assertThat(master.nextEnd()).isEqualTo("closed");
         }
     }
 
     @Test
-    void theNamedLeaderIsFollowed() throws Exception {
+    void followsLeaderRedirect() throws Exception {
         try (FakeMaster leader = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
                 FakeMaster follower = FakeMaster.start(runtime, 0, beat -> List.of(
                         HeartbeatResponse.newBuilder().setLeader(leader.address().withBothPorts()).build()));
                 HeartbeatLoop loop = start(follower.address())) {
             leader.next();
-            Await.until("the leader is known", LIMIT, () -> loop.master().isPresent());
+            Await.until("the leader is known", TIMEOUT, () -> loop.master().isPresent());
             assertThat(loop.master().orElseThrow().isSameServer(leader.address())).isTrue();
             assertThat(follower.nextEnd()).isEqualTo("cut");
         }
@@ -122,22 +122,22 @@ class HeartbeatLoopTest {
 
     /** Right after a leader dies, the other masters are busy, and they announce the new leader without being polled. */
     @Test
-    void duringAnElectionTheLoopWaitsForTheNewLeader() throws Exception {
+    void waitsForNewLeaderDuringElection() throws Exception {
         FakeMaster dying = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
         ServerAddress leader = dying.address();
         try (FakeMaster other = FakeMaster.start(runtime, 0, beat -> List.of(
                 HeartbeatResponse.newBuilder().setLeader(leader.withBothPorts()).build()))) {
-            dying.says("c", leader, leader);
-            other.says("c", leader, other.address());
+            dying.advertise("c", leader, leader);
+            other.advertise("c", leader, other.address());
             try (HeartbeatLoop loop = start(leader, other.address())) {
                 dying.next();
-                Await.until("registered", LIMIT, () -> loop.master().isPresent());
-                Await.until("all masters are known", LIMIT, () -> loop.ownMasters().size() == 2);
+                Await.until("registered", TIMEOUT, () -> loop.master().isPresent());
+                Await.until("all masters are known", TIMEOUT, () -> loop.ownMasters().size() == 2);
                 long since = System.nanoTime();
                 dying.close();
                 for (int calls = 0; calls < 2; calls++) other.nextEnd();
                 assertThat(Duration.ofNanos(System.nanoTime() - since)).as("time for two unsuccessful attempts")
-                        .isGreaterThan(ReconnectPolicy.MAX_WAIT);
+                        .isGreaterThan(ReconnectPolicy.MAX_BACKOFF);
             }
         }
     }
@@ -149,9 +149,9 @@ class HeartbeatLoopTest {
             assertThat(loop.master()).isEmpty();
             try (FakeMaster late = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(1000))) {
                 late.next();
-                Await.until("registered", LIMIT, () -> loop.master().isPresent());
+                Await.until("registered", TIMEOUT, () -> loop.master().isPresent());
             }
-            Await.until("the disconnect is detected", LIMIT, () -> loop.master().isEmpty());
+            Await.until("the disconnect is detected", TIMEOUT, () -> loop.master().isEmpty());
             try (FakeMaster again = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(1000))) {
                 assertThat(again.next().hasVolumeDigest()).as("full heartbeat").isTrue();
             }
@@ -160,12 +160,12 @@ class HeartbeatLoopTest {
 
     @Test
     void duplicateDirectoriesAreRetried() throws Exception {
-        HeartbeatResponse taken = HeartbeatResponse.newBuilder().addDuplicatedUuids("u1").build();
+        HeartbeatResponse duplicate = HeartbeatResponse.newBuilder().addDuplicatedUuids("u1").build();
         AtomicBoolean once = new AtomicBoolean(true);
         try (FakeMaster master = FakeMaster.start(runtime, 0, beat ->
-                        once.getAndSet(false) ? List.of(taken) : FakeMaster.accepting(1000).apply(beat));
+                        once.getAndSet(false) ? List.of(duplicate) : FakeMaster.accepting(1000).apply(beat));
                 HeartbeatLoop loop = start(master.address())) {
-            Await.until("registered after a retry", LIMIT, () -> loop.master().isPresent());
+            Await.until("registered after a retry", TIMEOUT, () -> loop.master().isPresent());
             assertThat(fatal).isNotDone();
         }
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LeaderWatcherTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final Path DATA = Path.of("/data");
     private static final ServerAddress SECOND = ServerAddress.parse("127.0.0.1:2.12002");
     private static final ServerAddress THIRD = ServerAddress.parse("127.0.0.1:3.12003");
@@ -41,7 +41,7 @@ class LeaderWatcherTest {
     private final RpcChannels channels = new RpcChannels(runtime);
     private final MemoryDisk disk = new MemoryDisk();
     private final BlockingQueue<ServerAddress> leaders = new LinkedBlockingQueue<>();
-    private final BlockingQueue<String> askers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> requestedClusterIds = new LinkedBlockingQueue<>();
     private final CompletableFuture<StreamObserver<LeaderView>> watcher = new CompletableFuture<>();
     private final LeaderWatcher.Listener listener = new LeaderWatcher.Listener() {
         @Override
@@ -50,7 +50,7 @@ class LeaderWatcherTest {
         }
 
         @Override
-        public void refused(ServerAddress other) {}
+        public void rejected(ServerAddress other) {}
     };
     private RpcServer master;
     private ServerAddress first;
@@ -60,9 +60,9 @@ class LeaderWatcherTest {
         disk.createDirectories(DATA);
         MastersImplBase masters = new MastersImplBase() {
             @Override
-            public void watchLeader(WatchLeaderRequest request, StreamObserver<LeaderView> answer) {
-                askers.add(request.getClusterId());
-                watcher.complete(answer);
+            public void watchLeader(WatchLeaderRequest request, StreamObserver<LeaderView> responses) {
+                requestedClusterIds.add(request.getClusterId());
+                watcher.complete(responses);
             }
         };
         master = RpcServer.start(runtime, RpcServerOptions.on(
@@ -79,9 +79,9 @@ class LeaderWatcherTest {
     }
 
     @Test
-    void theLeaderOfTheHighestTermIsFollowedAndMembersAreStored() throws Exception {
-        try (LeaderWatcher watches = new LeaderWatcher(List.of(first), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
-            watches.start();
+    void followsHighestTermAndPersistsMembers() throws Exception {
+        try (LeaderWatcher leaderWatcher = new LeaderWatcher(List.of(first), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
+            leaderWatcher.start();
             StreamObserver<LeaderView> stream = watcher.get(60, TimeUnit.SECONDS);
             stream.onNext(view("c", 4, SECOND));
             assertThat(leaders.poll(60, TimeUnit.SECONDS)).isEqualTo(SECOND);
@@ -90,25 +90,25 @@ class LeaderWatcherTest {
             stream.onNext(view("other", 9, THIRD));
             stream.onNext(view("c", 5, first));
             assertThat(leaders.poll(60, TimeUnit.SECONDS)).isEqualTo(first);
-            Await.until("members are known", LIMIT, () -> watches.masters().containsAll(List.of(first, SECOND, THIRD)));
+            Await.until("members are known", TIMEOUT, () -> leaderWatcher.masters().containsAll(List.of(first, SECOND, THIRD)));
         }
         // After a restart with only a dead master configured, the watcher still knows the other masters.
         ServerAddress dead = ServerAddress.parse("127.0.0.1:9.12009");
-        try (LeaderWatcher watches = new LeaderWatcher(List.of(dead), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
-            assertThat(watches.masters().getFirst()).isEqualTo(dead);
-            assertThat(watches.masters()).contains(first, SECOND, THIRD);
-            assertThat(askers.poll()).as("no cluster id in the first request").isEmpty();
-            watches.start();
-            assertThat(askers.poll(60, TimeUnit.SECONDS)).as("the stored cluster id is sent").isEqualTo("c");
+        try (LeaderWatcher leaderWatcher = new LeaderWatcher(List.of(dead), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
+            assertThat(leaderWatcher.masters().getFirst()).isEqualTo(dead);
+            assertThat(leaderWatcher.masters()).contains(first, SECOND, THIRD);
+            assertThat(requestedClusterIds.poll()).as("no cluster id in the first request").isEmpty();
+            leaderWatcher.start();
+            assertThat(requestedClusterIds.poll(60, TimeUnit.SECONDS)).as("the stored cluster id is sent").isEqualTo("c");
         }
     }
 
     @Test
-    void aMasterThatIsDownIsAskedLessOftenWhileOthersTellWhoLeads() {
-        assertThat(LeaderWatcher.pauseAfter(0, true)).isEqualTo(Duration.ofMillis(200));
-        assertThat(LeaderWatcher.pauseAfter(3, true)).isEqualTo(Duration.ofMillis(1600));
-        assertThat(LeaderWatcher.pauseAfter(1000, true)).isEqualTo(Duration.ofMillis(3200));
-        assertThat(LeaderWatcher.pauseAfter(1000, false)).isEqualTo(Duration.ofMillis(200));
+    void backsOffFromDeadMasterWhileLeaderIsKnown() {
+        assertThat(LeaderWatcher.backoffAfter(0, true)).isEqualTo(Duration.ofMillis(200));
+        assertThat(LeaderWatcher.backoffAfter(3, true)).isEqualTo(Duration.ofMillis(1600));
+        assertThat(LeaderWatcher.backoffAfter(1000, true)).isEqualTo(Duration.ofMillis(3200));
+        assertThat(LeaderWatcher.backoffAfter(1000, false)).isEqualTo(Duration.ofMillis(200));
     }
 
     private LeaderView view(String cluster, long term, ServerAddress leader) {

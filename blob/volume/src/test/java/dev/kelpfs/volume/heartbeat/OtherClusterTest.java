@@ -58,12 +58,12 @@ class OtherClusterTest {
     }
 
     private FakeMaster master(int port, String cluster) throws IOException {
-        FakeMaster made = FakeMaster.start(runtime, port, FakeMaster.accepting(1000));
-        return made.says(cluster, made.address(), made.address());
+        FakeMaster created = FakeMaster.start(runtime, port, FakeMaster.accepting(1000));
+        return created.advertise(cluster, created.address(), created.address());
     }
 
     private HeartbeatLoop start(ServerAddress... masters) {
-        HeartbeatEvents nobody = new HeartbeatEvents() {
+        HeartbeatEvents noOpEvents = new HeartbeatEvents() {
             @Override
             public void settings(long volumeSizeLimitBytes, boolean preallocate) {}
 
@@ -72,73 +72,73 @@ class OtherClusterTest {
         };
         return HeartbeatLoop.start(
                 List.of(masters), known, NODE, () -> new NodeSnapshot(NODE.full().build(), List.of(), List.of()), channels,
-                nanos::get, nobody, fatal -> { });
+                nanos::get, noOpEvents, fatal -> { });
     }
 
     private static void awaitMaster(HeartbeatLoop loop, FakeMaster master) throws InterruptedException {
-        Await.until("the server follows " + master.address(), Await.LONGEST, () -> {
-            master.tell();
+        Await.until("the server follows " + master.address(), Await.MAX_TIMEOUT, () -> {
+            master.publishView();
             return loop.master().filter(master.address()::isSameServer).isPresent();
         });
     }
 
-    private static void awaitRefusal(HeartbeatLoop loop, FakeMaster speaking, String... words) throws InterruptedException {
-        Await.until("the server rejects the master", Await.LONGEST, () -> {
-            speaking.tell();
-            return !loop.refusal().isEmpty();
+    private static void awaitRejection(HeartbeatLoop loop, FakeMaster sender, String... fragments) throws InterruptedException {
+        Await.until("the server rejects the master", Await.MAX_TIMEOUT, () -> {
+            sender.publishView();
+            return !loop.rejection().isEmpty();
         });
-        assertThat(loop.refusal()).contains(words);
+        assertThat(loop.rejection()).contains(fragments);
     }
 
     /** Joins the server to cluster a. */
     private void joinA() throws InterruptedException {
         try (HeartbeatLoop loop = start(a.address())) {
             awaitMaster(loop, a);
-            Await.until("the cluster id is persisted", Await.LONGEST, () -> known.load().cluster().equals("a"));
+            Await.until("the cluster id is persisted", Await.MAX_TIMEOUT, () -> known.load().cluster().equals("a"));
         }
     }
 
     @Test
-    void aConfiguredLeaderIsFollowedAfterHalfAMinuteWithoutOwnMasters() throws Exception {
+    void followsConfiguredLeaderAfterOwnMastersTimeOut() throws Exception {
         joinA();
         try (HeartbeatLoop loop = start(b.address(), a.address())) {
             awaitMaster(loop, a);
-            awaitRefusal(loop, b, "leads cluster b", "belongs to cluster a", "/data/.kelp-masters");
+            awaitRejection(loop, b, "leads cluster b", "belongs to cluster a", "/data/.kelp-masters");
             assertThat(loop.ownMasters()).extracting(ServerAddress::http).containsExactly(a.address().http());
             a.close();
-            Await.until("the server has lost its master", Await.LONGEST, () -> loop.master().isEmpty());
+            Await.until("the server has lost its master", Await.MAX_TIMEOUT, () -> loop.master().isEmpty());
             // An in-flight message from the other master may not be rejected until after the first clock step.
-            Await.until("the rejection has expired", Await.LONGEST, () -> {
+            Await.until("the rejection has expired", Await.MAX_TIMEOUT, () -> {
                 nanos.addAndGet(Duration.ofSeconds(11).toNanos());
-                return loop.refusal().isEmpty();
+                return loop.rejection().isEmpty();
             });
-            awaitRefusal(loop, b, "30 s");
+            awaitRejection(loop, b, "30 s");
             assertThat(b.unreadHeartbeats()).as("heartbeats received by cluster b").isZero();
             // Advance in steps, because the loss of the server's own master may be recorded only after the clock has
             // already moved.
-            Await.until("the server follows the other master", Await.LONGEST, () -> {
+            Await.until("the server follows the other master", Await.MAX_TIMEOUT, () -> {
                 nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-                b.tell();
+                b.publishView();
                 return loop.master().filter(b.address()::isSameServer).isPresent();
             });
             assertThat(b.unreadHeartbeats()).isPositive();
-            Content kept = known.load();
-            assertThat(kept.cluster()).isEqualTo("b");
+            Content stored = known.load();
+            assertThat(stored.cluster()).isEqualTo("b");
 
             a = master(ports.grpc(), "a");
-            awaitRefusal(loop, a, "leads cluster a", "belongs to cluster b");
+            awaitRejection(loop, a, "leads cluster a", "belongs to cluster b");
             assertThat(a.unreadHeartbeats()).isZero();
             assertThat(loop.master()).isPresent();
         }
     }
 
     @Test
-    void theTimeStartsWithTheProcessIfNoOwnMasterResponded() throws Exception {
+    void timeoutCountsFromStartupIfOwnMastersNeverRespond() throws Exception {
         joinA();
         a.close();
         nanos.addAndGet(Duration.ofHours(1).toNanos());
         try (HeartbeatLoop loop = start(b.address())) {
-            awaitRefusal(loop, b, "30 s");
+            awaitRejection(loop, b, "30 s");
             assertThat(b.unreadHeartbeats()).isZero();
             nanos.addAndGet(Duration.ofSeconds(30).toNanos());
             awaitMaster(loop, b);
@@ -146,64 +146,64 @@ class OtherClusterTest {
     }
 
     @Test
-    void anUnconfiguredLeaderIsFollowedOnlyAfterTheFileIsRemoved() throws Exception {
+    void followsUnconfiguredLeaderOnlyAfterFileIsRemoved() throws Exception {
         joinA();
         a.close();
         try (FakeMaster named = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000))) {
-            named.says("b", b.address(), named.address());
+            named.advertise("b", b.address(), named.address());
             try (HeartbeatLoop loop = start(named.address())) {
                 nanos.addAndGet(Duration.ofDays(1).toNanos());
-                awaitRefusal(loop, named, "is not configured with that master", "remove /data/.kelp-masters", b.address().http());
+                awaitRejection(loop, named, "is not configured with that master", "remove /data/.kelp-masters", b.address().http());
                 assertThat(named.unreadHeartbeats() + b.unreadHeartbeats()).isZero();
                 assertThat(known.load().cluster()).isEqualTo("a");
             }
             disk.delete(DATA.resolve(".kelp-masters"));
             try (HeartbeatLoop loop = start(named.address())) {
-                named.tell();
+                named.publishView();
                 awaitMaster(loop, b);
             }
         }
     }
 
     @Test
-    void aConfiguredMasterIsRecognisedByItsOwnName() throws Exception {
+    void recognizesConfiguredMasterByAdvertisedName() throws Exception {
         joinA();
         a.close();
         ServerAddress otherName = new ServerAddress("localhost", b.address().httpPort(), b.address().grpcPort());
-        b.says("b", otherName, otherName);
+        b.advertise("b", otherName, otherName);
         try (HeartbeatLoop loop = start(b.address())) {
-            awaitRefusal(loop, b, "localhost", "30 s");
+            awaitRejection(loop, b, "localhost", "30 s");
             nanos.addAndGet(Duration.ofSeconds(30).toNanos());
-            Await.until("the server follows the master", Await.LONGEST, () -> {
-                b.tell();
+            Await.until("the server follows the master", Await.MAX_TIMEOUT, () -> {
+                b.publishView();
                 return loop.master().isPresent();
             });
         }
     }
 
     @Test
-    void aMasterOfTheReferenceIsNeverRefused() throws Exception {
+    void neverRejectsSeaweedMaster() throws Exception {
         joinA();
         a.close();
-        try (FakeMaster reference = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
-                HeartbeatLoop loop = start(reference.address())) {
-            assertThat(reference.next().hasVolumeDigest()).as("full heartbeat").isTrue();
-            assertThat(loop.refusal()).isEmpty();
-            assertThat(loop.ownMasters()).contains(reference.address());
+        try (FakeMaster seaweed = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
+                HeartbeatLoop loop = start(seaweed.address())) {
+            assertThat(seaweed.next().hasVolumeDigest()).as("full heartbeat").isTrue();
+            assertThat(loop.rejection()).isEmpty();
+            assertThat(loop.ownMasters()).contains(seaweed.address());
         }
     }
 
     @Test
-    void aServerLeavesAMasterThatTurnsOutToBelongToAnotherCluster() throws Exception {
+    void leavesMasterThatReportsAnotherCluster() throws Exception {
         joinA();
-        try (FakeMaster turncoat = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000))) {
-            turncoat.says("a", turncoat.address(), turncoat.address());
+        try (FakeMaster switching = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000))) {
+            switching.advertise("a", switching.address(), switching.address());
             a.close();
-            try (HeartbeatLoop loop = start(turncoat.address())) {
-                awaitMaster(loop, turncoat);
-                turncoat.says("b", turncoat.address(), turncoat.address());
-                assertThat(turncoat.nextEnd()).isEqualTo("cut");
-                awaitRefusal(loop, turncoat, "belongs to cluster a");
+            try (HeartbeatLoop loop = start(switching.address())) {
+                awaitMaster(loop, switching);
+                switching.advertise("b", switching.address(), switching.address());
+                assertThat(switching.nextEnd()).isEqualTo("cut");
+                awaitRejection(loop, switching, "belongs to cluster a");
                 assertThat(loop.master()).isEmpty();
             }
         }

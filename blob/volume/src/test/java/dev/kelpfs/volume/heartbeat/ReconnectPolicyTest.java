@@ -12,29 +12,29 @@ class ReconnectPolicyTest {
     private static final ServerAddress A = ServerAddress.of("a", 9333);
     private static final ServerAddress B = ServerAddress.of("b", 9333);
     private static final ServerAddress C = ServerAddress.of("c", 9333);
-    private static final ServerAddress STRANGER = ServerAddress.of("d", 9333);
+    private static final ServerAddress NON_SEED = ServerAddress.of("d", 9333);
 
     @Test
     void allMastersAreTriedBeforeTheFirstWait() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A, B, C));
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B, C));
         for (ServerAddress expected : List.of(A, B, C, A)) {
-            assertThat(choice.address()).isEqualTo(expected);
-            assertThat(choice.waitFirst()).isZero();
-            choice = choice.failed();
+            assertThat(policy.address()).isEqualTo(expected);
+            assertThat(policy.backoff()).isZero();
+            policy = policy.failed();
         }
-        assertThat(choice.waitFirst()).isEqualTo(ReconnectPolicy.MIN_WAIT);
+        assertThat(policy.backoff()).isEqualTo(ReconnectPolicy.MIN_BACKOFF);
     }
 
     @Test
-    void waitsDoubleUpToOneSecond() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A));
+    void backoffDoublesUpToOneSecond() {
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A));
         Duration before = Duration.ZERO;
         for (int i = 0; i < 100; i++) {
-            choice = choice.failed();
-            assertThat(choice.waitFirst()).isBetween(before, ReconnectPolicy.MAX_WAIT);
-            before = choice.waitFirst();
+            policy = policy.failed();
+            assertThat(policy.backoff()).isBetween(before, ReconnectPolicy.MAX_BACKOFF);
+            before = policy.backoff();
         }
-        assertThat(before).isEqualTo(ReconnectPolicy.MAX_WAIT);
+        assertThat(before).isEqualTo(ReconnectPolicy.MAX_BACKOFF);
     }
 
     /**
@@ -42,56 +42,56 @@ class ReconnectPolicyTest {
      * seconds.
      */
     @Test
-    void aMasterThatDoesNotAnswerGetsMoreTimeEachTime() {
+    void responseTimeoutGrowsWithEachAttempt() {
         assertThat(IntStream.range(0, 6).mapToObj(ReconnectPolicy::responseTimeout).map(Duration::toSeconds))
                 .containsExactly(5L, 10L, 20L, 40L, 40L, 40L);
     }
 
     @Test
-    void theNamedLeaderIsTriedAtOnce() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A, B, C)).accepted().redirectedTo(C);
-        assertThat(choice.address()).isEqualTo(C);
-        assertThat(choice.waitFirst()).isZero();
-        assertThat(choice.failed().address()).isEqualTo(A);
+    void followsRedirectImmediately() {
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B, C)).accepted().redirectedTo(C);
+        assertThat(policy.address()).isEqualTo(C);
+        assertThat(policy.backoff()).isZero();
+        assertThat(policy.failed().address()).isEqualTo(A);
     }
 
     @Test
-    void theSameMasterIsTriedFirstAfterABrokenStream() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A, B, C)).accepted().redirectedTo(C).accepted().again();
-        assertThat(choice.address()).isEqualTo(C);
-        assertThat(choice.waitFirst()).isZero();
-        assertThat(choice.failed().address()).isEqualTo(A);
+    void retriesSameMasterAfterBrokenStream() {
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B, C)).accepted().redirectedTo(C).accepted().disconnected();
+        assertThat(policy.address()).isEqualTo(C);
+        assertThat(policy.backoff()).isZero();
+        assertThat(policy.failed().address()).isEqualTo(A);
     }
 
     @Test
-    void theSeedsAreTriedAfterAnUnreachableNamedLeader() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A, B)).accepted().redirectedTo(STRANGER);
-        assertThat(choice.address()).isEqualTo(STRANGER);
-        assertThat(choice.failed().address()).isEqualTo(A);
+    void fallsBackToSeedsIfLeaderIsUnreachable() {
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B)).accepted().redirectedTo(NON_SEED);
+        assertThat(policy.address()).isEqualTo(NON_SEED);
+        assertThat(policy.failed().address()).isEqualTo(A);
     }
 
     @Test
-    void waitsApplyWhenMastersNameEachOther() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A, B));
-        for (int i = 0; i < 20; i++) choice = choice.redirectedTo(i % 2 == 0 ? B : A);
-        assertThat(choice.waitFirst()).isEqualTo(ReconnectPolicy.MAX_WAIT);
+    void backsOffOnRedirectLoop() {
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B));
+        for (int i = 0; i < 20; i++) policy = policy.redirectedTo(i % 2 == 0 ? B : A);
+        assertThat(policy.backoff()).isEqualTo(ReconnectPolicy.MAX_BACKOFF);
     }
 
     @Test
     void failuresAreResetAfterAnAcceptedStream() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A));
-        for (int i = 0; i < 20; i++) choice = choice.failed();
-        assertThat(choice.accepted().failed().waitFirst()).isZero();
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A));
+        for (int i = 0; i < 20; i++) policy = policy.failed();
+        assertThat(policy.accepted().failed().backoff()).isZero();
     }
 
     @Test
-    void theServerStopsAfterFourReportsOfDuplicateDirectories() {
-        ReconnectPolicy choice = ReconnectPolicy.first(List.of(A));
+    void stopsAfterFourDuplicateDirectoryReports() {
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A));
         for (int seconds : List.of(2, 4, 8)) {
-            choice = choice.duplicate();
-            assertThat(choice.mustStop()).isFalse();
-            assertThat(choice.waitFirst()).isEqualTo(Duration.ofSeconds(seconds));
+            policy = policy.duplicate();
+            assertThat(policy.mustStop()).isFalse();
+            assertThat(policy.backoff()).isEqualTo(Duration.ofSeconds(seconds));
         }
-        assertThat(choice.duplicate().mustStop()).isTrue();
+        assertThat(policy.duplicate().mustStop()).isTrue();
     }
 }

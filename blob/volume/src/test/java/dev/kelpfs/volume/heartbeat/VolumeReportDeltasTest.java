@@ -23,7 +23,7 @@ class VolumeReportDeltasTest {
     }
 
     @Test
-    void anEmptyListHasADigestToo() {
+    void emptyListHasDigest() {
         Heartbeat message = VolumeReportDeltas.START.beat(now()).message();
 
         assertThat(message.getHasNoVolumes()).isTrue();
@@ -38,10 +38,10 @@ class VolumeReportDeltasTest {
 
         VolumeReportDeltas.Step first = VolumeReportDeltas.START.beat(now);
         assertThat(ids(first.message())).containsExactly(1);
-        assertThat(gone(first.message())).containsExactly(7);
+        assertThat(deletedIds(first.message())).containsExactly(7);
         assertThat(first.message().getVolumeDigest()).isEqualTo(10);
-        assertThat(gone(first.next().beat(now).message())).isEmpty();
-        assertThat(gone(first.next().withChangesOnly().beat(now).message())).isEmpty();
+        assertThat(deletedIds(first.next().beat(now).message())).isEmpty();
+        assertThat(deletedIds(first.next().withChangesOnly().beat(now).message())).isEmpty();
     }
 
     @Test
@@ -54,13 +54,13 @@ class VolumeReportDeltasTest {
         assertThat(message.getVolumesList()).isEmpty();
         assertThat(message.getHasNoVolumes()).isFalse();
         assertThat(message.getChangedVolumesList()).extracting(VolumeInformationMessage::getId).containsExactly(2, 4);
-        assertThat(gone(message)).containsExactly(3);
+        assertThat(deletedIds(message)).containsExactly(3);
         assertThat(message.getVolumeDigest()).isEqualTo(10 ^ 21 ^ 40);
     }
 
     @Test
-    void theFullListIsSentOnRequest() {
-        VolumeReportDeltas listing = VolumeReportDeltas.START.beat(now(volume(1, 10))).next().withChangesOnly().withEverything();
+    void sendsFullListOnRequest() {
+        VolumeReportDeltas listing = VolumeReportDeltas.START.beat(now(volume(1, 10))).next().withChangesOnly().withFullReport();
 
         VolumeReportDeltas.Step full = listing.beat(now(volume(1, 10)));
         assertThat(ids(full.message())).containsExactly(1);
@@ -75,21 +75,21 @@ class VolumeReportDeltasTest {
         VolumeReportDeltas.Delta delta = listing.delta(NODE, now(volume(2, 20), volume(3, 30)));
         Heartbeat message = delta.message().orElseThrow();
         assertThat(message.getNewVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(3);
-        assertThat(gone(message)).containsExactly(1);
+        assertThat(deletedIds(message)).containsExactly(1);
         assertThat(message.getIp()).isEqualTo("h");
         assertThat(message.hasVolumeDigest()).isFalse();
 
         Heartbeat next = delta.next().beat(now(volume(2, 20), volume(3, 30))).message();
         assertThat(next.getChangedVolumesList()).as("the full description follows").extracting(VolumeInformationMessage::getId)
                 .containsExactly(3);
-        assertThat(gone(next)).isEmpty();
+        assertThat(deletedIds(next)).isEmpty();
     }
 
     private static List<Integer> ids(Heartbeat message) {
         return message.getVolumesList().stream().map(VolumeInformationMessage::getId).toList();
     }
 
-    private static List<Integer> gone(Heartbeat message) {
+    private static List<Integer> deletedIds(Heartbeat message) {
         return message.getDeletedVolumesList().stream().map(VolumeShortInformationMessage::getId).toList();
     }
 

@@ -23,120 +23,120 @@ class CachedLocationsTest {
     private static final LocationResult NO_MASTER = new LocationResult.Unknown("connection refused");
 
     private final AtomicLong nanos = new AtomicLong(5);
-    private final AtomicInteger questions = new AtomicInteger();
-    private final Deque<Runnable> beside = new ArrayDeque<>();
-    private volatile LocationResult answer = ON_A;
+    private final AtomicInteger lookups = new AtomicInteger();
+    private final Deque<Runnable> background = new ArrayDeque<>();
+    private volatile LocationResult masterResult = ON_A;
     private final CachedLocations locations = new CachedLocations(_ -> {
-        questions.incrementAndGet();
-        return answer;
-    }, nanos::get, beside::add);
+        lookups.incrementAndGet();
+        return masterResult;
+    }, nanos::get, background::add);
 
     private static LocationResult at(String... urls) {
         List<ReplicaLocation> holders = new ArrayList<>();
         for (String url : urls) holders.add(new ReplicaLocation(ServerAddress.parse(url), url, ""));
-        return new LocationResult.At(holders);
+        return new LocationResult.Found(holders);
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         nanos.addAndGet(time.toNanos());
     }
 
     @Test
     void freshEntriesNeedNoLookup() {
-        assertThat(locations.known(VOLUME)).isEmpty();
+        assertThat(locations.cached(VOLUME)).isEmpty();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
-        pass(Duration.ofSeconds(9));
+        advance(Duration.ofSeconds(9));
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
-        assertThat(locations.known(VOLUME)).isPresent();
-        assertThat(questions).hasValue(1);
+        assertThat(locations.cached(VOLUME)).isPresent();
+        assertThat(lookups).hasValue(1);
     }
 
     @Test
     void ageingEntriesAreRefreshedInTheBackground() {
         locations.locate(VOLUME);
-        answer = ON_A_AND_B;
-        pass(Duration.ofSeconds(15));
+        masterResult = ON_A_AND_B;
+        advance(Duration.ofSeconds(15));
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
-        assertThat(locations.known(VOLUME)).isPresent();
-        assertThat(beside).as("one lookup at a time").hasSize(1);
-        beside.remove().run();
+        assertThat(locations.cached(VOLUME)).isPresent();
+        assertThat(background).as("one lookup at a time").hasSize(1);
+        background.remove().run();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A_AND_B);
-        assertThat(questions).hasValue(2);
+        assertThat(lookups).hasValue(2);
     }
 
     @Test
     void oldEntriesAreUsedOnlyWithoutAMaster() {
         locations.locate(VOLUME);
-        pass(Duration.ofMinutes(2));
-        answer = NO_MASTER;
-        assertThat(locations.known(VOLUME)).as("requires a lookup first").isEmpty();
+        advance(Duration.ofMinutes(2));
+        masterResult = NO_MASTER;
+        assertThat(locations.cached(VOLUME)).as("requires a lookup first").isEmpty();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
-        assertThat(locations.known(VOLUME)).as("the stale entry is the best available").isPresent();
-        assertThat(questions).hasValue(2);
-        answer = ON_A_AND_B;
-        pass(Duration.ofMinutes(1));
+        assertThat(locations.cached(VOLUME)).as("the stale entry is the best available").isPresent();
+        assertThat(lookups).hasValue(2);
+        masterResult = ON_A_AND_B;
+        advance(Duration.ofMinutes(1));
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A_AND_B);
     }
 
     @Test
     void entriesExpireAfterTenMinutes() {
         locations.locate(VOLUME);
-        answer = NO_MASTER;
+        masterResult = NO_MASTER;
         for (int i = 0; i < 11; i++) {
-            pass(Duration.ofSeconds(50));
+            advance(Duration.ofSeconds(50));
             if (i < 10) assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
         }
-        pass(Duration.ofSeconds(60));
+        advance(Duration.ofSeconds(60));
         assertThat(locations.locate(VOLUME)).isEqualTo(NO_MASTER);
     }
 
     @Test
     void droppedEntriesAreLookedUpAgain() {
         locations.locate(VOLUME);
-        answer = ON_A_AND_B;
-        locations.forget(VOLUME);
-        assertThat(locations.known(VOLUME)).isEmpty();
+        masterResult = ON_A_AND_B;
+        locations.invalidate(VOLUME);
+        assertThat(locations.cached(VOLUME)).isEmpty();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A_AND_B);
     }
 
     @Test
     void missingVolumesAreCachedForOneSecond() {
-        answer = new LocationResult.Nowhere();
+        masterResult = new LocationResult.NotFound();
         locations.locate(VOLUME);
         locations.locate(VOLUME);
-        assertThat(questions).hasValue(1);
-        pass(Duration.ofSeconds(1));
-        answer = ON_A;
+        assertThat(lookups).hasValue(1);
+        advance(Duration.ofSeconds(1));
+        masterResult = ON_A;
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
     }
 
     @Test
     void concurrentLookupsShareOneRequest() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
         AtomicInteger count = new AtomicInteger();
         CachedLocations slow = new CachedLocations(_ -> {
             count.incrementAndGet();
-            asked.countDown();
+            started.countDown();
             try {
-                assertThat(go.await(60, TimeUnit.SECONDS)).isTrue();
+                assertThat(release.await(60, TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
             return ON_A;
-        }, nanos::get, beside::add);
+        }, nanos::get, background::add);
         List<Thread> threads = new ArrayList<>();
-        AtomicInteger right = new AtomicInteger();
+        AtomicInteger correct = new AtomicInteger();
         threads.add(Thread.ofVirtual().start(() -> slow.locate(VOLUME)));
-        assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(60, TimeUnit.SECONDS)).isTrue();
         for (int i = 0; i < 20; i++) {
             threads.add(Thread.ofVirtual().start(() -> {
-                if (slow.locate(VOLUME).equals(ON_A)) right.incrementAndGet();
+                if (slow.locate(VOLUME).equals(ON_A)) correct.incrementAndGet();
             }));
         }
-        go.countDown();
+        release.countDown();
         for (Thread thread : threads) thread.join();
-        assertThat(right).hasValue(20);
+        assertThat(correct).hasValue(20);
         assertThat(count).hasValue(1);
     }
 }

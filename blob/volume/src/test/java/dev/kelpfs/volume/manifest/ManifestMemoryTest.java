@@ -22,17 +22,17 @@ class ManifestMemoryTest {
     }
 
     @Test
-    void manifestsShareOneMemory() throws Exception {
+    void manifestsShareMemoryBudget() throws Exception {
         ManifestMemory.Share first = read(600);
         assertThatThrownBy(() -> read(600)).isInstanceOfSatisfying(
-                HttpException.class, refused -> assertThat(refused.status()).isEqualTo(503));
+                HttpException.class, rejected -> assertThat(rejected.status()).isEqualTo(503));
         read(300).close();
         first.close();
         read(600).close();
     }
 
     @Test
-    void aSingleManifestMayExceedTheLimit() throws Exception {
+    void singleManifestMayExceedLimit() throws Exception {
         read(10_000).close();
         read(600).close();
     }

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the exact wire format of the compact replica write message. */
 class ReplicaWriteMessageTest {
-    private static final ReplicaWrite COPY = new ReplicaWrite(
+    private static final ReplicaWrite WRITE = new ReplicaWrite(
             "/3,01637037d6", List.of(ByteBuffer.wrap(new byte[] {1, 2}), ByteBuffer.wrap(new byte[] {3})), 0x11223344, true, false,
             "\u00e9", "a/b", Map.of("N", "v"), 1_700_000_000L, Ttl.parse("3d"), false, "t.o.k");
 
     @Test
-    void theBytesStayAsTheyAre() {
+    void wireFormatIsStable() {
         ByteBuf out = Unpooled.buffer();
-        ReplicaWriteMessage.write(COPY, out);
+        ReplicaWriteMessage.write(WRITE, out);
         assertThat(ByteBufUtil.hexDump(out)).isEqualTo(
                 "0000000d" + "2f332c30313633373033376436"
                         + "00000005" + "742e6f2e6b"
@@ -32,17 +32,17 @@ class ReplicaWriteMessageTest {
                         + "11223344" + "010203");
         ReplicaWrite read = ReplicaWriteMessage.read(out);
         assertThat(read.data()).containsExactly(ByteBuffer.wrap(new byte[] {1, 2, 3}));
-        assertThat(read).usingRecursiveComparison().ignoringFields("data").isEqualTo(COPY);
+        assertThat(read).usingRecursiveComparison().ignoringFields("data").isEqualTo(WRITE);
     }
 
     @Test
-    void truncatedMessagesAreRefused() {
+    void rejectsTruncatedMessages() {
         ByteBuf whole = Unpooled.buffer();
-        ReplicaWriteMessage.write(COPY, whole);
+        ReplicaWriteMessage.write(WRITE, whole);
         int head = whole.readableBytes() - 3;
         for (int bytes = 0; bytes < head; bytes++) {
-            ByteBuf cut = whole.slice(0, bytes);
-            assertThatThrownBy(() -> ReplicaWriteMessage.read(cut)).as("%d bytes", bytes).isInstanceOf(IllegalArgumentException.class);
+            ByteBuf truncated = whole.slice(0, bytes);
+            assertThatThrownBy(() -> ReplicaWriteMessage.read(truncated)).as("%d bytes", bytes).isInstanceOf(IllegalArgumentException.class);
         }
         ByteBuf negative = Unpooled.buffer().writeInt(-5);
         assertThatThrownBy(() -> ReplicaWriteMessage.read(negative)).isInstanceOf(IllegalArgumentException.class);

@@ -3,7 +3,7 @@ package dev.kelpfs.filer.http;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
-import dev.kelpfs.client.SilentServers;
+import dev.kelpfs.client.UnresponsiveServers;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.tls.LazyHttpClient;
 import dev.kelpfs.core.tls.PeerHttpSettings;
@@ -49,23 +49,23 @@ public final class ChunkProxy implements AutoCloseable {
 
     private static final int NOT_FOUND = 404;
     private static final int SERVER_ERROR = 500;
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** Total read timeout across all replicas of a volume. */
-    private static final Duration READ_LIMIT = Duration.ofSeconds(30);
-    private static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(60);
     /** The write timeout is extended by one second per this many bytes. */
-    private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
-    private static final long LARGEST_CHUNK_BYTES = 256 << 20;
-    private static final long MAX_ANSWER_BYTES = 64 << 10;
+    private static final long MIN_BYTES_PER_SECOND = 1 << 20;
+    private static final long MAX_CHUNK_BYTES = 256 << 20;
+    private static final long MAX_RESPONSE_BYTES = 64 << 10;
     /** Headers that are not forwarded, in lower case: hop-by-hop headers and those the filer sets itself. */
-    private static final Set<String> NOT_PASSED_ON = Set.of(
+    private static final Set<String> UNFORWARDED_HEADERS = Set.of(
             "connection", "keep-alive", "proxy-connection", "te", "trailer", "upgrade", "transfer-encoding", "content-length", "host",
             "expect", "date", "server", "cookie", "origin", "x-amz-request-id");
 
     private final KelpClient cluster;
     private final AccessControl access;
     private final PeerClient peers;
-    private final SilentServers silent;
+    private final UnresponsiveServers unresponsive;
     /** Streams the bodies of write requests. */
     private final LazyHttpClient http;
 
@@ -74,12 +74,12 @@ public final class ChunkProxy implements AutoCloseable {
      *
      * @param peers not closed by this class
      */
-    public ChunkProxy(KelpClient cluster, AccessControl access, PeerClient peers, PeerHttpSettings outgoing, SilentServers silent) {
+    public ChunkProxy(KelpClient cluster, AccessControl access, PeerClient peers, PeerHttpSettings outgoing, UnresponsiveServers unresponsive) {
         this.cluster = cluster;
         this.access = access;
         this.peers = peers;
-        this.silent = silent;
-        this.http = new LazyHttpClient(outgoing.client().connectTimeout(CONNECT_LIMIT));
+        this.unresponsive = unresponsive;
+        this.http = new LazyHttpClient(outgoing.client().connectTimeout(CONNECT_TIMEOUT));
     }
 
     /**
@@ -90,8 +90,8 @@ public final class ChunkProxy implements AutoCloseable {
     static FileId chunk(Request request) {
         try {
             return FileId.parse(request.parameter(PARAMETER).orElse(""));
-        } catch (IllegalArgumentException noId) {
-            throw new HttpException(400, String.valueOf(noId.getMessage()));
+        } catch (IllegalArgumentException invalidId) {
+            throw new HttpException(400, String.valueOf(invalidId.getMessage()));
         }
     }
 
@@ -102,15 +102,15 @@ public final class ChunkProxy implements AutoCloseable {
      */
     Response forward(Request request) throws IOException, InterruptedException {
         FileId chunk = chunk(request);
-        List<Location> servers = silent.last(cluster.locate(chunk.volume()));
+        List<Location> servers = unresponsive.deprioritize(cluster.locate(chunk.volume()));
         if (servers.isEmpty()) throw new HttpException(404, "unknown volume " + chunk.volume());
-        return request.isRead() ? read(request, chunk, servers) : change(request, servers.getFirst());
+        return request.isRead() ? read(request, chunk, servers) : write(request, servers.getFirst());
     }
 
     private Response read(Request request, FileId chunk, List<Location> servers) throws IOException, InterruptedException {
         List<String> headers = new ArrayList<>();
         request.headers().forEach(header -> {
-            if (isPassedOn(header.getKey()) && !header.getKey().equalsIgnoreCase("authorization")) {
+            if (isForwarded(header.getKey()) && !header.getKey().equalsIgnoreCase("authorization")) {
                 headers.addAll(List.of(header.getKey(), header.getValue()));
             }
         });
@@ -118,45 +118,45 @@ public final class ChunkProxy implements AutoCloseable {
             headers.addAll(List.of("Authorization", "Bearer " + access.volumeReads().sign(chunk.toString())));
         }
         String reasons = "";
-        Duration limit = Duration.ofNanos(READ_LIMIT.toNanos() / servers.size());
+        Duration timeout = Duration.ofNanos(READ_TIMEOUT.toNanos() / servers.size());
         for (int i = 0; i < servers.size(); i++) {
             String server = servers.get(i).url();
             try {
                 // Use GET even for HEAD, because a peer response is expected to have a body.
-                PeerResponse answer = peers.open(new PeerRequest(HttpMethod.GET, server, target(request), headers, List.of(), limit));
-                silent.remove(server);
-                boolean mayBeElsewhere = answer.status() == NOT_FOUND || answer.status() >= SERVER_ERROR;
-                if (!mayBeElsewhere || i == servers.size() - 1) return answer.passedOn(request, ChunkProxy::isPassedOn);
-                answer.close();
-                reasons += "; " + server + " returned " + answer.status();
+                PeerResponse upstream = peers.open(new PeerRequest(HttpMethod.GET, server, target(request), headers, List.of(), timeout));
+                unresponsive.remove(server);
+                boolean mayBeElsewhere = upstream.status() == NOT_FOUND || upstream.status() >= SERVER_ERROR;
+                if (!mayBeElsewhere || i == servers.size() - 1) return upstream.relay(request, ChunkProxy::isForwarded);
+                upstream.close();
+                reasons += "; " + server + " returned " + upstream.status();
             } catch (PeerException failed) {
-                if (failed.kind() == PeerFailure.TIMEOUT) silent.add(server);
+                if (failed.kind() == PeerFailure.TIMEOUT) unresponsive.add(server);
                 reasons += "; " + failed.getMessage();
             }
         }
         throw KelpException.unavailable("failed to read chunk " + chunk + reasons);
     }
 
-    private Response change(Request request, Location server) throws IOException, InterruptedException {
+    private Response write(Request request, Location server) throws IOException, InterruptedException {
         long bytes = request.contentLength();
-        Duration limit = CHANGE_LIMIT.plusSeconds((bytes < 0 ? LARGEST_CHUNK_BYTES : bytes) / SLOWEST_BYTES_PER_SECOND);
+        Duration timeout = WRITE_TIMEOUT.plusSeconds((bytes < 0 ? MAX_CHUNK_BYTES : bytes) / MIN_BYTES_PER_SECOND);
         HttpRequest.Builder forwarded = HttpRequest.newBuilder(URI.create(peers.scheme() + server.url() + target(request)));
         request.headers().forEach(header -> {
-            if (isPassedOn(header.getKey())) forwarded.header(header.getKey(), header.getValue());
+            if (isForwarded(header.getKey())) forwarded.header(header.getKey(), header.getValue());
         });
         CompletableFuture<HttpResponse<byte[]>> running = http.get().sendAsync(
                 forwarded.method(request.method().name(), body(request)).build(),
-                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES));
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
-            HttpResponse<byte[]> answer = running.get(limit.toSeconds(), TimeUnit.SECONDS);
-            Response response = Response.of(answer.statusCode());
-            answer.headers().map().forEach((name, values) -> {
-                if (isPassedOn(name)) values.forEach(value -> response.addHeader(name, value));
+            HttpResponse<byte[]> upstream = running.get(timeout.toSeconds(), TimeUnit.SECONDS);
+            Response response = Response.of(upstream.statusCode());
+            upstream.headers().map().forEach((name, values) -> {
+                if (isForwarded(name)) values.forEach(value -> response.addHeader(name, value));
             });
-            return answer.body().length == 0 ? response : response.body(answer.body());
-        } catch (TimeoutException late) {
-            silent.add(server.url());
-            throw KelpException.unavailable(server.url() + " did not respond within " + limit.toSeconds() + " s");
+            return upstream.body().length == 0 ? response : response.body(upstream.body());
+        } catch (TimeoutException timedOut) {
+            unresponsive.add(server.url());
+            throw KelpException.unavailable(server.url() + " did not respond within " + timeout.toSeconds() + " s");
         } catch (ExecutionException failed) {
             throw KelpException.unavailable(server.url() + " failed: " + failed.getCause());
         } finally {
@@ -164,8 +164,8 @@ public final class ChunkProxy implements AutoCloseable {
         }
     }
 
-    private static boolean isPassedOn(CharSequence name) {
-        return Response.isHeaderName(name) && !NOT_PASSED_ON.contains(name.toString().toLowerCase(Locale.ROOT));
+    private static boolean isForwarded(CharSequence name) {
+        return Response.isHeaderName(name) && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 
     /** Returns the path and query to send to the volume server. */

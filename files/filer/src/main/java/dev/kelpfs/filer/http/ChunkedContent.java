@@ -18,12 +18,12 @@ record ChunkedContent(Opener opener, long bytes) implements ContentSource {
     @Override
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         try (InputStream in = opener.open(from, count)) {
-            byte[] piece = new byte[(int) Math.min(count, sink.pieceBytes())];
-            for (long left = count; left > 0; ) {
-                int got = in.readNBytes(piece, 0, (int) Math.min(left, piece.length));
-                if (got == 0) throw new EOFException("file is truncated: " + left + " bytes missing");
-                sink.write(ByteBuffer.wrap(piece, 0, got));
-                left -= got;
+            byte[] buffer = new byte[(int) Math.min(count, sink.pieceBytes())];
+            for (long remaining = count; remaining > 0; ) {
+                int bytesRead = in.readNBytes(buffer, 0, (int) Math.min(remaining, buffer.length));
+                if (bytesRead == 0) throw new EOFException("file is truncated: " + remaining + " bytes missing");
+                sink.write(ByteBuffer.wrap(buffer, 0, bytesRead));
+                remaining -= bytesRead;
             }
         }
     }

@@ -8,13 +8,13 @@ import java.time.Duration;
 
 /** Remembers recent copy request ids, so that a client that missed the response can safely retry. Thread-safe. */
 final class CopyRequests {
-    private static final Duration LIFE = Duration.ofMinutes(2);
+    private static final Duration TTL = Duration.ofMinutes(2);
     private static final int MAX_CACHED = 10_000;
 
     private final Cache<String, String> done;
 
     CopyRequests(Ticker ticker) {
-        this.done = Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterWrite(LIFE)
+        this.done = Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterWrite(TTL)
                 .ticker(ticker::nanos).executor(Runnable::run).build();
     }
 
@@ -24,14 +24,14 @@ final class CopyRequests {
      * @param description identifies the copy, to detect id reuse
      * @throws HttpException 409 if the id was used for a different copy
      */
-    boolean isDone(String id, String what) {
+    boolean isDone(String id, String description) {
         String known = id.isEmpty() ? null : done.getIfPresent(id);
         if (known == null) return false;
-        if (known.equals(what)) return true;
+        if (known.equals(description)) return true;
         throw new HttpException(409, "copy.requestId " + id + " was recently used for a different copy");
     }
 
-    void done(String id, String what) {
-        if (!id.isEmpty()) done.put(id, what);
+    void done(String id, String description) {
+        if (!id.isEmpty()) done.put(id, description);
     }
 }

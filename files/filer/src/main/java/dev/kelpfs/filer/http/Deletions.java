@@ -16,27 +16,27 @@ import java.io.IOException;
  * <p>Source: docs/protocol/filer-http.md, Deleting.
  */
 final class Deletions {
-    private final Namespace names;
-    private final boolean usuallyRecursive;
+    private final Namespace namespace;
+    private final boolean recursiveByDefault;
 
-    Deletions(Namespace names, boolean usuallyRecursive) {
-        this.names = names;
-        this.usuallyRecursive = usuallyRecursive;
+    Deletions(Namespace namespace, boolean recursiveByDefault) {
+        this.namespace = namespace;
+        this.recursiveByDefault = recursiveByDefault;
     }
 
     Response delete(Request request) throws IOException {
         EntryPath path = RequestPath.of(request).path();
         if (path.isRoot()) throw new HttpException(400, "cannot delete the root; delete its contents instead");
         DeleteOptions options = DeleteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path));
-        if (BooleanParameter.of(request, "recursive").orElse(usuallyRecursive)) options = options.recursively();
+        if (BooleanParameter.of(request, "recursive").orElse(recursiveByDefault)) options = options.recursively();
         if (BooleanParameter.of(request, "skipChunkDeletion").orElse(false)) options = options.keepingData();
         try {
-            names.requireNoVersions(path);
-            names.delete(path, options);
+            namespace.requireNoVersions(path);
+            namespace.delete(path, options);
             return Response.of(204);
-        } catch (NamespaceException refused) {
-            if (refused.reason() != NamespaceException.Reason.NOT_EMPTY) throw Refusals.of(refused);
-            throw new HttpException(500, refused.getMessage() + "; use ?recursive=true to delete it with its contents");
+        } catch (NamespaceException rejected) {
+            if (rejected.reason() != NamespaceException.Reason.NOT_EMPTY) throw FilerErrors.of(rejected);
+            throw new HttpException(500, rejected.getMessage() + "; use ?recursive=true to delete it with its contents");
         }
     }
 }

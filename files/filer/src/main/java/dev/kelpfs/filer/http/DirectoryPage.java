@@ -24,7 +24,7 @@ import java.util.Deque;
  */
 final class DirectoryPage implements Listings.Output {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
-    private static final long LAST_SECOND = 253_402_300_799L;
+    private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     private final TextSink out;
     private final EntryPath directory;
@@ -81,15 +81,15 @@ final class DirectoryPage implements Listings.Output {
         else files++;
         bytes += size;
         String link = isDirectory ? address(path) : escaped(PercentCoding.encodePath(path.toString()));
-        Instant changed = Instant.ofEpochSecond(Math.clamp(entry.getAttributes().getMtime(), 0, LAST_SECOND));
+        Instant modified = Instant.ofEpochSecond(Math.clamp(entry.getAttributes().getMtime(), 0, MAX_EPOCH_SECOND));
         out.write("""
                 <tr class="%s"><td><a href="%s">%3$s</a><td data-sort="%4$d">%5$s<td><time datetime="%6$s">%7$s</time>
                 <td><details><summary aria-label="Actions for %3$s"></summary><form method="post" action="%8$s">
                 <input type="hidden" name="name" value="%3$s"><input name="to" value="%3$s" required aria-label="New name">
                 <button name="do" value="rename">Rename</button>%9$s</form></details>
                 """.formatted(
-                        isDirectory ? "folder" : "file", link, escaped(path.name()), size, isDirectory ? "" : PageText.size(size), changed,
-                        TIME.format(changed), PageForms.action(directory),
+                        isDirectory ? "folder" : "file", link, escaped(path.name()), size, isDirectory ? "" : PageText.size(size), modified,
+                        TIME.format(modified), PageForms.action(directory),
                         isDirectory && !deletesDirectories ? "" : "<button name=\"do\" value=\"delete\">Delete</button>"));
     }
 
@@ -117,7 +117,7 @@ final class DirectoryPage implements Listings.Output {
         return links.toString();
     }
 
-    private static String count(long number, String what) {
-        return number == 0 ? "" : number + " " + what + (number == 1 ? ", " : "s, ");
+    private static String count(long number, String noun) {
+        return number == 0 ? "" : number + " " + noun + (number == 1 ? ", " : "s, ");
     }
 }

@@ -26,13 +26,13 @@ final class EncodedBody {
     static InputStream checked(InputStream in, UploadMetadata file) throws IOException {
         String encoding = file.headers().getOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY).toStringUtf8();
         if (!encoding.equalsIgnoreCase("gzip")) return in;
-        byte[] begin = in.readNBytes(GZIP_MAGIC.length);
-        boolean isGzip = begin.length == GZIP_MAGIC.length && begin[0] == GZIP_MAGIC[0] && begin[1] == GZIP_MAGIC[1];
-        if (begin.length > 0 && !isGzip) {
+        byte[] prefix = in.readNBytes(GZIP_MAGIC.length);
+        boolean isGzip = prefix.length == GZIP_MAGIC.length && prefix[0] == GZIP_MAGIC[0] && prefix[1] == GZIP_MAGIC[1];
+        if (prefix.length > 0 && !isGzip) {
             throw new HttpException(400, "Content-Encoding is gzip, but the data is not compressed; nothing was stored; omit the header");
         }
         PushbackInputStream all = new PushbackInputStream(in, GZIP_MAGIC.length);
-        all.unread(begin);
+        all.unread(prefix);
         return all;
     }
 }

@@ -43,17 +43,17 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
      */
     Entry changed(EntryPath path, Optional<Entry> current, WrittenContent content, UploadMetadata file, UploadOptions options)
             throws NamespaceException {
-        Entry known = current.orElseGet(() -> file(WrittenContent.NOTHING, file, options));
-        if (EntryMode.isDirectory(known)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
-        if (!known.getContent().isEmpty()) throw new NamespaceException(Reason.INVALID, path + " has inline content");
-        boolean livesOn = known.getAttributes().getTtlSec() == 0 && options.ttlSeconds() > 0;
-        if (livesOn || EntryContent.isRemoteOnly(known)) {
+        Entry existing = current.orElseGet(() -> file(WrittenContent.EMPTY, file, options));
+        if (EntryMode.isDirectory(existing)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
+        if (!existing.getContent().isEmpty()) throw new NamespaceException(Reason.INVALID, path + " has inline content");
+        boolean outlivesData = existing.getAttributes().getTtlSec() == 0 && options.ttlSeconds() > 0;
+        if (outlivesData || EntryContent.isRemoteOnly(existing)) {
             throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; retry the request");
         }
-        long end = EntryContent.size(known);
+        long end = EntryContent.size(existing);
         // The newest chunk wins, so the new one must be newer than all others even if the clock went backwards.
-        long newest = known.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
-        Entry.Builder next = ContentAttributes.remove(known.toBuilder()).putAllExtended(file.headers());
+        long newest = existing.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
+        Entry.Builder next = ContentAttributes.remove(existing.toBuilder()).putAllExtended(file.headers());
         for (FileChunk chunk : content.chunks()) {
             next.addChunks(chunk.toBuilder()
                     .setOffset(options.appends() ? end + chunk.getOffset() : chunk.getOffset())
@@ -72,10 +72,10 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
     }
 
     private FuseAttributes.Builder attributes(int mode) {
-        FuseAttributes.Builder made = FuseAttributes.newBuilder().setFileMode(mode).setUid(owner.uid()).setGid(owner.gid())
+        FuseAttributes.Builder builder = FuseAttributes.newBuilder().setFileMode(mode).setUid(owner.uid()).setGid(owner.gid())
                 .setCrtime(now.getEpochSecond());
-        touch(made);
-        return made;
+        touch(builder);
+        return builder;
     }
 
     private void touch(FuseAttributes.Builder attributes) {

@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 final class EntryJson {
     /** The first second of year 1 and the last second of year 9999. */
-    private static final long FIRST_SECOND = -62_135_596_800L;
-    private static final long LAST_SECOND = 253_402_300_799L;
+    private static final long MIN_EPOCH_SECOND = -62_135_596_800L;
+    private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     private EntryJson() {}
 
@@ -103,7 +103,7 @@ final class EntryJson {
      * Formats a timestamp, clamped because the format allows only four-digit years and clients may have stored others.
      */
     private static String time(long seconds, int nanos) {
-        return Instant.ofEpochSecond(Math.clamp(seconds, FIRST_SECOND, LAST_SECOND), nanos).toString();
+        return Instant.ofEpochSecond(Math.clamp(seconds, MIN_EPOCH_SECOND, MAX_EPOCH_SECOND), nanos).toString();
     }
 
     private static String base64(ByteString bytes) {

@@ -46,7 +46,7 @@ import java.util.function.Consumer;
 final class FileReads {
     private static final String OCTET_STREAM = "application/octet-stream";
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final ChunkReader chunks;
     private final Optional<LocalVolumes> local;
     private final RemoteFiles remote;
@@ -59,13 +59,13 @@ final class FileReads {
     private final Ticker ticker;
 
     FileReads(
-            Namespace names, ChunkReader chunks, Optional<LocalVolumes> local, RemoteFiles remote, ChunkManifests manifests,
+            Namespace namespace, ChunkReader chunks, Optional<LocalVolumes> local, RemoteFiles remote, ChunkManifests manifests,
             RangeResponses ranges, Listings listings, boolean exposesMetadata, long bytesPerSecond, Ticker ticker) {
         this.bytesPerSecond = bytesPerSecond;
         this.ticker = ticker;
         this.local = local;
         this.remote = remote;
-        this.names = names;
+        this.namespace = namespace;
         this.chunks = chunks;
         this.manifests = manifests;
         this.ranges = ranges;
@@ -75,7 +75,7 @@ final class FileReads {
 
     Response read(Request request) throws IOException, InterruptedException {
         RequestPath target = RequestPath.of(request);
-        Optional<Entry> found = names.findForReaders(target.path());
+        Optional<Entry> found = namespace.findForReaders(target.path());
         if (found.isEmpty()) return Response.of(404);
         Entry entry = found.get();
         if (BooleanParameter.of(request, "metadata").orElse(false)) return metadata(request, target, entry);
@@ -96,17 +96,17 @@ final class FileReads {
     boolean readNow(Exchange exchange) throws IOException {
         Request request = exchange.request();
         EntryPath path = RequestPath.of(request).path();
-        Optional<Entry> found = names.findForReadersNow(path);
-        if (found.isEmpty() || EntryMode.isDirectory(found.get()) || RemoteFiles.isElsewhere(found.get())) return false;
+        Optional<Entry> found = namespace.findForReadersNow(path);
+        if (found.isEmpty() || EntryMode.isDirectory(found.get()) || RemoteFiles.isRemoteOnly(found.get())) return false;
         Entry entry = found.get();
         if (EntryContent.isEncryptedByGateway(entry)) return false;
         String tag = tag(entry);
-        Optional<Response> withoutContent = withoutContent(request, entry, tag);
-        if (withoutContent.isPresent()) {
-            exchange.respond(withoutContent.get());
+        Optional<Response> preconditionResponse = preconditionResponse(request, entry, tag);
+        if (preconditionResponse.isPresent()) {
+            exchange.respond(preconditionResponse.get());
             return true;
         }
-        Consumer<Response> headers = response -> describe(response, path, entry, tag, ResponseOptions.NONE);
+        Consumer<Response> headers = response -> addHeaders(response, path, entry, tag, ResponseOptions.NONE);
         if (entry.getChunksCount() == 0 && EntryContent.size(entry) == entry.getContent().size()) {
             ByteBuf content = Unpooled.wrappedBuffer(entry.getContent().asReadOnlyByteBuffer());
             exchange.respond(ranges.of(request, content, exchange.allocator(), headers));
@@ -139,12 +139,12 @@ final class FileReads {
             throw new HttpException(403, path + " is encrypted by the S3 gateway and can only be read through it;" + " use ?metadata=true to view its entry");
         }
         String tag = tag(entry);
-        Optional<Response> withoutContent = withoutContent(request, entry, tag);
-        if (withoutContent.isPresent()) return withoutContent.get();
+        Optional<Response> preconditionResponse = preconditionResponse(request, entry, tag);
+        if (preconditionResponse.isPresent()) return preconditionResponse.get();
         ResponseOptions options = ResponseOptions.of(request);
         ContentSource source = source(path, entry);
         ContentSource limited = bytesPerSecond == 0 ? source : new RateLimitedContent(source, bytesPerSecond, ticker);
-        return ranges.of(request, limited, response -> describe(response, path, entry, tag, options));
+        return ranges.of(request, limited, response -> addHeaders(response, path, entry, tag, options));
     }
 
     private static String tag(Entry entry) {
@@ -152,16 +152,16 @@ final class FileReads {
     }
 
     /** Returns a 412 or 304 response if the request's preconditions call for one. */
-    private static Optional<Response> withoutContent(Request request, Entry entry, String tag) {
+    private static Optional<Response> preconditionResponse(Request request, Entry entry, String tag) {
         return switch (Preconditions.check(request, tag, entry.getAttributes().getMtime())) {
             case FAILED -> Optional.of(Response.of(412));
-            case NOT_MODIFIED -> Optional.of(tagged(Response.of(304), tag));
+            case NOT_MODIFIED -> Optional.of(withEtag(Response.of(304), tag));
             case PROCEED -> Optional.empty();
         };
     }
 
-    private static void describe(Response response, EntryPath path, Entry entry, String tag, ResponseOptions options) {
-        tagged(response, tag);
+    private static void addHeaders(Response response, EntryPath path, Entry entry, String tag, ResponseOptions options) {
+        withEtag(response, tag);
         ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
         stored(response, entry, options);
         ContentHeaders.typeAndName(response, path.name(), entry.getAttributes().getMime(), options);
@@ -173,7 +173,7 @@ final class FileReads {
         ByteString inline = entry.getContent();
         long bytes = EntryContent.size(entry);
         if (!inline.isEmpty() && entry.getChunksCount() == 0) return new InMemoryContent(inline.toByteArray());
-        if (RemoteFiles.isElsewhere(entry)) {
+        if (RemoteFiles.isRemoteOnly(entry)) {
             return new ChunkedContent(
                     (offset, length) -> remote.open(path, entry, offset, length), entry.getRemoteEntry().getRemoteSize());
         }
@@ -182,21 +182,21 @@ final class FileReads {
         return local.isEmpty() || hasManifest ? streamed : new LocalContent(entry.getChunksList(), local.get(), streamed, chunks.reads());
     }
 
-    private static Response tagged(Response response, String tag) {
+    private static Response withEtag(Response response, String tag) {
         return tag.isEmpty() ? response : response.header(HttpHeaderNames.ETAG, tag);
     }
 
     /** Sets the headers stored with the file and lists them in {@code Access-Control-Expose-Headers}. */
     private static void stored(Response response, Entry entry, ResponseOptions options) {
         if (entry.getExtendedCount() == 0) return;
-        List<String> readable = new ArrayList<>();
+        List<String> exposed = new ArrayList<>();
         entry.getExtendedMap().forEach((name, value) -> {
             if (!StoredHeaders.isHeader(name)) return;
             boolean replaced = name.equals(StoredHeaders.CONTENT_DISPOSITION) && options.attachment();
             if (!replaced) response.header(name, HeaderText.toWire(value.toStringUtf8()));
-            if (name.toLowerCase(Locale.ROOT).startsWith("seaweed-")) readable.add(name);
+            if (name.toLowerCase(Locale.ROOT).startsWith("seaweed-")) exposed.add(name);
         });
-        readable.add(StoredHeaders.CONTENT_DISPOSITION);
-        response.header(HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS, String.join(",", readable));
+        exposed.add(StoredHeaders.CONTENT_DISPOSITION);
+        response.header(HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS, String.join(",", exposed));
     }
 }

@@ -32,26 +32,26 @@ import java.util.function.Supplier;
  * <p>Source: docs/protocol/filer-http.md, Storing a file.
  */
 final class FileWrites {
-    private final Namespace names;
+    private final Namespace namespace;
     private final RemoteFiles remote;
     private final FileWriter files;
     private final BucketPaths buckets;
-    private final ManifestWriter folding;
-    private final SmallChunks small;
+    private final ManifestWriter manifestWriter;
+    private final SmallChunkMerger chunkMerger;
     private final Supplier<PathRules> rules;
     private final TokenGuard tokens;
     private final HttpSettings.Owner owner;
     private final InstantSource clock;
 
     FileWrites(
-            Namespace names, RemoteFiles remote, FileWriter files, BucketPaths buckets, ManifestWriter folding, SmallChunks small,
+            Namespace namespace, RemoteFiles remote, FileWriter files, BucketPaths buckets, ManifestWriter manifestWriter, SmallChunkMerger chunkMerger,
             Supplier<PathRules> rules, TokenGuard tokens, HttpSettings.Owner owner, InstantSource clock) {
-        this.names = names;
+        this.namespace = namespace;
         this.remote = remote;
         this.files = files;
         this.buckets = buckets;
-        this.folding = folding;
-        this.small = small;
+        this.manifestWriter = manifestWriter;
+        this.chunkMerger = chunkMerger;
         this.rules = rules;
         this.tokens = tokens;
         this.owner = owner;
@@ -82,18 +82,18 @@ final class FileWrites {
      * @throws IOException if reading the stream or storing the content fails
      */
     Written write(
-            Request request, EntryPath path, InputStream in, long expectedBytes, UploadMetadata file, UploadOptions asked, Check check)
+            Request request, EntryPath path, InputStream in, long expectedBytes, UploadMetadata file, UploadOptions requested, Check check)
             throws IOException {
         requireWritable(path);
-        requirePlace(path, asked);
-        Precondition conditions = conditions(request, path, asked);
-        requireNow(conditions, path);
-        Optional<Entry> current = asked.changesPart() ? names.find(path).filter(entry -> !EntryMode.isDirectory(entry)) : Optional.empty();
+        requireValidCollection(path, requested);
+        Precondition conditions = conditions(request, path, requested);
+        checkEarly(conditions, path);
+        Optional<Entry> current = requested.isPartial() ? namespace.find(path).filter(entry -> !EntryMode.isDirectory(entry)) : Optional.empty();
         if (current.isPresent()) {
-            PartialWrites.require(current.get(), file, asked);
-            remote.keep(path, current.get());
+            PartialWrites.require(current.get(), file, requested);
+            remote.ensureLocal(path, current.get());
         }
-        UploadOptions options = asked.withTtl(timeToLive(path, asked, current));
+        UploadOptions options = requested.withTtl(effectiveTtl(path, requested, current));
         InputStream content = InlineBody.checked(EncodedBody.checked(in, file), options);
         try {
             return files.write(path, content, options.terms(file.mime(), expectedBytes), stored -> {
@@ -102,12 +102,12 @@ final class FileWrites {
                 return stored;
             }, stored -> {
                 Entry entry = commit(path, stored, file, options, conditions);
-                if (options.changesPart()) small.written(path, entry);
-                folding.written(path, entry);
+                if (options.isPartial()) chunkMerger.written(path, entry);
+                manifestWriter.written(path, entry);
                 return new Written(entry, stored);
             });
-        } catch (NamespaceException refused) {
-            throw Refusals.of(refused);
+        } catch (NamespaceException rejected) {
+            throw FilerErrors.of(rejected);
         }
     }
 
@@ -116,7 +116,7 @@ final class FileWrites {
      *
      * @throws HttpException 400 if the path's data cannot be stored there
      */
-    private void requirePlace(EntryPath path, UploadOptions options) {
+    private void requireValidCollection(EntryPath path, UploadOptions options) {
         String collection = options.place().collection();
         Optional<String> bucket = buckets.of(path);
         if (bucket.isPresent() && !collection.isEmpty() && !collection.equals(bucket.get())) {
@@ -131,7 +131,7 @@ final class FileWrites {
      */
     boolean isDirectory(RequestPath target) throws IOException {
         if (target.isDirectory()) return true;
-        Optional<Entry> found = names.find(target.path()).filter(EntryMode::isDirectory);
+        Optional<Entry> found = namespace.find(target.path()).filter(EntryMode::isDirectory);
         if (found.filter(FileReads::hasData).isPresent()) {
             throw new HttpException(409, target.path() + " is both a file and a directory, because something was stored below it; nothing was changed;" + " add a trailing slash to store a file inside it, or delete the directory to replace the file");
         }
@@ -144,13 +144,13 @@ final class FileWrites {
      * @param tags the {@code Seaweed-} headers to store with it
      * @throws HttpException 409 if the path already exists
      */
-    Entry makeDirectory(EntryPath path, UploadOptions options, Map<String, ByteString> tags, Precondition conditions) throws IOException {
+    Entry createDirectory(EntryPath path, UploadOptions options, Map<String, ByteString> tags, Precondition conditions) throws IOException {
         try {
-            WriteOptions how = writeOptions(path, options).onlyIf(conditions.and(Precondition.ABSENT));
+            WriteOptions commitOptions = writeOptions(path, options).onlyIf(conditions.and(Precondition.ABSENT));
             Entry directory = new EntryFactory(owner, clock.instant()).directory(options.directoryPermissions());
-            return names.create(path, directory.toBuilder().putAllExtended(tags).build(), how).entry();
-        } catch (NamespaceException refused) {
-            throw Refusals.of(refused);
+            return namespace.create(path, directory.toBuilder().putAllExtended(tags).build(), commitOptions).entry();
+        } catch (NamespaceException rejected) {
+            throw FilerErrors.of(rejected);
         }
     }
 
@@ -158,47 +158,47 @@ final class FileWrites {
     void requireWritable(EntryPath path) throws IOException {
         tokens.requireReplaceable(path);
         PathConf rule = rules.get().at(path);
-        if (rule.getReadOnly()) throw new HttpException(507, "read only: " + rules.get().whatIsReadOnly(rule));
+        if (rule.getReadOnly()) throw new HttpException(507, "read only: " + rules.get().describeReadOnly(rule));
         try {
-            names.requireBucketName(path);
-            names.requireNoVersions(path);
-        } catch (NamespaceException refused) {
-            throw Refusals.of(refused);
+            namespace.requireBucketName(path);
+            namespace.requireNoVersions(path);
+        } catch (NamespaceException rejected) {
+            throw FilerErrors.of(rejected);
         }
         if (!rule.getWorm()) return;
-        Optional<Entry> current = names.find(path);
-        boolean isFixed = current.isPresent() && rules.get().isWriteOnce(path, current.get(), clock.instant().getEpochSecond());
-        if (isFixed) throw new HttpException(403, "operation not permitted: " + path + " is write-once");
+        Optional<Entry> current = namespace.find(path);
+        boolean isWriteOnce = current.isPresent() && rules.get().isWriteOnce(path, current.get(), clock.instant().getEpochSecond());
+        if (isWriteOnce) throw new HttpException(403, "operation not permitted: " + path + " is write-once");
     }
 
     /** Returns the TTL for a whole file when the request specifies none. */
-    Ttl usualTtl(EntryPath path) throws IOException {
-        return names.usualTtl(path);
+    Ttl defaultTtl(EntryPath path) throws IOException {
+        return namespace.defaultTtl(path);
     }
 
     /** Returns the TTL to apply: the existing file's for a partial write, otherwise the requested or default TTL. */
-    private Ttl timeToLive(EntryPath path, UploadOptions options, Optional<Entry> current) throws IOException {
+    private Ttl effectiveTtl(EntryPath path, UploadOptions options, Optional<Entry> current) throws IOException {
         if (current.isPresent()) return Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
-        Ttl ofPath = usualTtl(path);
-        if (options.ttl().filter(Ttl::isNone).isPresent() && !ofPath.isNone()) {
-            throw new HttpException(400, "ttl=0: a path rule (fs.configure) expires files at " + path + " after " + ofPath + "; nothing was stored; store the file elsewhere or change the rule");
+        Ttl pathTtl = defaultTtl(path);
+        if (options.ttl().filter(Ttl::isNone).isPresent() && !pathTtl.isNone()) {
+            throw new HttpException(400, "ttl=0: a path rule (fs.configure) expires files at " + path + " after " + pathTtl + "; nothing was stored; store the file elsewhere or change the rule");
         }
-        return options.ttl().orElse(ofPath);
+        return options.ttl().orElse(pathTtl);
     }
 
     private Entry commit(
             EntryPath path, WrittenContent content, UploadMetadata file, UploadOptions options, Precondition conditions)
             throws NamespaceException, IOException {
         EntryFactory edits = new EntryFactory(owner, clock.instant());
-        WriteOptions how = writeOptions(path, options).complete().onlyIf(conditions);
-        if (!options.changesPart()) return names.create(path, edits.file(content, file, options), how).entry();
-        Optional<Entry> inline = names.find(path).filter(entry -> !entry.getContent().isEmpty());
-        if (inline.isEmpty()) return names.edit(path, current -> edits.changed(path, current, content, file, options), how).entry();
+        WriteOptions commitOptions = writeOptions(path, options).complete().onlyIf(conditions);
+        if (!options.isPartial()) return namespace.create(path, edits.file(content, file, options), commitOptions).entry();
+        Optional<Entry> inline = namespace.find(path).filter(entry -> !entry.getContent().isEmpty());
+        if (inline.isEmpty()) return namespace.edit(path, current -> edits.changed(path, current, content, file, options), commitOptions).entry();
         // Inline content cannot be partially updated, so move it to a volume in the same step.
         ByteString known = inline.get().getContent();
         return files.write(path, known.newInput(), options.appending().terms(file.mime(), known.size()), moved -> moved, moved -> {
             EntryEdit edit = current -> edits.changed(path, EntryFactory.moveToChunks(current, known, moved), content, file, options);
-            return names.edit(path, edit, how).entry();
+            return namespace.edit(path, edit, commitOptions).entry();
         });
     }
 
@@ -207,12 +207,12 @@ final class FileWrites {
     }
 
     /** Checks the preconditions before reading the body, to avoid transferring a large file only to reject it. */
-    private void requireNow(Precondition conditions, EntryPath path) throws IOException {
+    private void checkEarly(Precondition conditions, EntryPath path) throws IOException {
         if (conditions == Precondition.NONE) return;
         try {
-            conditions.check(names.find(path));
-        } catch (NamespaceException refused) {
-            throw Refusals.of(refused);
+            conditions.check(namespace.find(path));
+        } catch (NamespaceException rejected) {
+            throw FilerErrors.of(rejected);
         }
     }
 

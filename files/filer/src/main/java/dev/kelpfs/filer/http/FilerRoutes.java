@@ -38,20 +38,20 @@ import java.util.stream.Stream;
 
 /** The HTTP routes of a filer. Source: docs/protocol/filer-http.md, Requests. */
 public final class FilerRoutes {
-    private static final String WRITING_METHODS = "PUT, POST, GET, DELETE, OPTIONS";
-    private static final int COLLECTED_BYTES = 64 << 10;
+    private static final String READ_WRITE_METHODS = "PUT, POST, GET, DELETE, OPTIONS";
+    private static final int MAX_BUFFERED_BODY_BYTES = 64 << 10;
 
     private final FileReads reads;
     private final UploadRequests uploads;
-    private final Moves moves;
-    private final Copies copies;
+    private final MoveHandler moves;
+    private final CopyHandler copies;
     private final Deletions deletions;
     private final PageForms forms;
     private final TagRequests tags;
     private final ChunkProxy proxy;
     private final Optional<TusHandler> tus;
     private final TokenGuard tokens;
-    private final CrossOrigin origins;
+    private final CorsPolicy origins;
     private final UploadLimits limits;
     /** Handles all requests that may block. */
     private final BlockingHandler limited;
@@ -59,41 +59,41 @@ public final class FilerRoutes {
     private FilerRoutes(Parts parts) {
         HttpSettings settings = parts.settings;
         this.tokens = new TokenGuard(parts.access);
-        SmallChunks small = new SmallChunks(parts.names, parts.reader, parts.files, settings, parts.clock);
+        SmallChunkMerger small = new SmallChunkMerger(parts.namespace, parts.reader, parts.files, settings, parts.clock);
         FileWrites writes = new FileWrites(
-                parts.names, parts.remote, parts.files, parts.buckets, parts.folding, small, parts.rules, tokens,
+                parts.namespace, parts.remote, parts.files, parts.buckets, parts.manifestWriter, small, parts.rules, tokens,
                 settings.owner(), parts.clock);
         this.reads = new FileReads(
-                parts.names, parts.reader, parts.local, parts.remote, parts.manifests,
-                new RangeResponses(RangeRules.STANDARD, parts.random), new Listings(parts.names, settings.listing()),
+                parts.namespace, parts.reader, parts.local, parts.remote, parts.manifests,
+                new RangeResponses(RangeRules.STANDARD, parts.random), new Listings(parts.namespace, settings.listing()),
                 settings.listing().exposesMetadata(), settings.transfers().downloadBytesPerSecond(), parts.ticker);
         this.uploads = new UploadRequests(writes, settings.chunkBytes());
-        this.moves = new Moves(parts.names, tokens);
-        this.copies = new Copies(
-                parts.names, parts.reader, parts.remote, parts.files, writes, new CopyRequests(parts.ticker), parts.clock);
-        this.deletions = new Deletions(parts.names, settings.deletesRecursively());
-        this.tags = new TagRequests(parts.names);
+        this.moves = new MoveHandler(parts.namespace, tokens);
+        this.copies = new CopyHandler(
+                parts.namespace, parts.reader, parts.remote, parts.files, writes, new CopyRequests(parts.ticker), parts.clock);
+        this.deletions = new Deletions(parts.namespace, settings.deletesRecursively());
+        this.tags = new TagRequests(parts.namespace);
         this.proxy = parts.proxy;
         this.limits = new UploadLimits(settings.transfers());
         this.limited = limits.limiting(this::respond);
-        this.origins = new CrossOrigin(settings.allowedOrigins(), WRITING_METHODS, settings.resumable().path());
+        this.origins = new CorsPolicy(settings.allowedOrigins(), READ_WRITE_METHODS, settings.resumable().path());
         this.forms = new PageForms(
-                parts.names, uploads, writes, tokens, settings.chunkBytes(), settings.listing().deletesDirectories());
-        TusUploads resumable = new TusUploads(parts.names, parts.files, parts.folding, settings, parts.clock);
+                parts.namespace, uploads, writes, tokens, settings.chunkBytes(), settings.listing().deletesDirectories());
+        TusUploads resumable = new TusUploads(parts.namespace, parts.files, parts.manifestWriter, settings, parts.clock);
         this.tus = settings.resumable().path().isEmpty() ? Optional.empty()
                 : Optional.of(new TusHandler(settings.resumable(), resumable, writes, tokens, parts.random));
     }
 
     /** The components used by the handlers. They are owned by the server. */
     public record Parts(
-            Supplier<Optional<String>> readiness, Namespace names, FileWriter files, ChunkReader reader, Optional<LocalVolumes> local,
-            RemoteFiles remote, ChunkManifests manifests, ManifestWriter folding, ChunkProxy proxy, Supplier<PathRules> rules,
+            Supplier<Optional<String>> readiness, Namespace namespace, FileWriter files, ChunkReader reader, Optional<LocalVolumes> local,
+            RemoteFiles remote, ChunkManifests manifests, ManifestWriter manifestWriter, ChunkProxy proxy, Supplier<PathRules> rules,
             BucketPaths buckets, HttpSettings settings, AccessControl access, InstantSource clock, Ticker ticker,
             RandomGenerator random) {}
 
     public static Routes of(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
-        HealthCheck health = new HealthCheck(parts.names);
+        HealthCheck health = new HealthCheck(parts.namespace);
         Routes.Builder all = Routes.builder().cleanPaths()
                 .get("/healthz", EventLoopHandler.blocking(health::respond))
                 .get("/readyz", EventLoopHandler.blocking(request -> health.ready(request, parts.readiness)));
@@ -109,11 +109,11 @@ public final class FilerRoutes {
     public static Routes readOnly(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
         Routes.Builder all = Routes.builder().cleanPaths()
-                .get("/healthz", EventLoopHandler.blocking(new HealthCheck(parts.names)::respond));
+                .get("/healthz", EventLoopHandler.blocking(new HealthCheck(parts.namespace)::respond));
         PageFiles.addTo(all);
         return all.fallback(EventLoopHandler.blocking(request -> {
-                    boolean isOpen = request.isRead() || request.method().name().equals("OPTIONS");
-                    if (isOpen) return routes.dispatch(request);
+                    boolean isAllowed = request.isRead() || request.method().name().equals("OPTIONS");
+                    if (isAllowed) return routes.dispatch(request);
                     throw new HttpException(405, "this port is read-only");
                 })).build();
     }
@@ -121,18 +121,18 @@ public final class FilerRoutes {
     /**
      * Returns options that add CORS headers and error messages to all responses on a port, and record request metrics.
      */
-    public static HttpServerOptions describing(HttpServerOptions options, HttpSettings settings, RequestMetrics metrics) {
-        CrossOrigin origins = new CrossOrigin(settings.allowedOrigins(), WRITING_METHODS, settings.resumable().path());
+    public static HttpServerOptions decorate(HttpServerOptions options, HttpSettings settings, RequestMetrics metrics) {
+        CorsPolicy origins = new CorsPolicy(settings.allowedOrigins(), READ_WRITE_METHODS, settings.resumable().path());
         ExchangeObserver inner = options.observer();
         ErrorResponses defaults = options.errors();
         HttpServerOptions explained = options.withErrors((request, failure) ->
-                defaults.responseTo(request, request.isRead() ? Refusals.explainedToReaders(failure) : Refusals.explained(failure)))
-                .withChangesFrom(origin -> !origin.isEmpty() && settings.allowedOrigins().contains(origin));
+                defaults.responseTo(request, request.isRead() ? FilerErrors.explainedToReaders(failure) : FilerErrors.explained(failure)))
+                .withAllowedOrigins(origin -> !origin.isEmpty() && settings.allowedOrigins().contains(origin));
         return explained.withObserver(new ExchangeObserver() {
             @Override
             public void responding(Request request, Response response) {
                 inner.responding(request, response);
-                origins.describe(request, response);
+                origins.addHeaders(request, response);
             }
 
             @Override
@@ -148,13 +148,13 @@ public final class FilerRoutes {
         Request request = exchange.request();
         boolean isPlainRead = HttpMethod.GET.equals(request.method()) && request.rawQuery().isEmpty() && origins.admits(request);
         if (isPlainRead) {
-            guard(request);
+            authorize(request);
             if (reads.readNow(exchange)) return;
         }
         long bytes = request.contentLength();
         // Buffer small bodies first, because a thread waiting for their fragments costs more than the memory.
-        if (bytes > 0 && bytes <= COLLECTED_BYTES && !exchange.shouldStreamRequest()) {
-            exchange.collect(COLLECTED_BYTES, body -> exchange.offload(limited));
+        if (bytes > 0 && bytes <= MAX_BUFFERED_BODY_BYTES && !exchange.shouldStreamRequest()) {
+            exchange.collect(MAX_BUFFERED_BODY_BYTES, body -> exchange.offload(limited));
         } else {
             exchange.offload(limited);
         }
@@ -170,7 +170,7 @@ public final class FilerRoutes {
         if (!origins.admits(request)) throw new HttpException(403, "origin not allowed");
         String method = request.method().name();
         if (method.equals("OPTIONS")) return Response.of(200);
-        guard(request);
+        authorize(request);
         return switch (method) {
             case "GET", "HEAD" -> reads.read(request);
             case "PUT" -> changesTags(request) ? tags.put(request) : write(request);
@@ -190,18 +190,18 @@ public final class FilerRoutes {
      *
      * @throws HttpException if the client is not permitted to make it
      */
-    private void guard(Request request) {
+    private void authorize(Request request) {
         EntryPath path = RequestPath.of(request).path();
         List<EntryPath> paths = new ArrayList<>(1);
         paths.add(path);
         // Most requests have no parameters, and each lookup is measurable on the smallest ones.
         if (!request.rawQuery().isEmpty()) {
-            for (String parameter : List.of(Moves.FROM, Copies.FROM)) {
-                if (request.parameter(parameter).isPresent()) paths.add(Moves.source(request, parameter));
+            for (String parameter : List.of(MoveHandler.FROM, CopyHandler.FROM)) {
+                if (request.parameter(parameter).isPresent()) paths.add(MoveHandler.source(request, parameter));
             }
         }
         tokens.require(request, paths);
-        for (EntryPath source : paths.subList(1, paths.size())) tokens.requireReadableWithAllBelow(source);
+        for (EntryPath source : paths.subList(1, paths.size())) tokens.requireTreeReadable(source);
         if (request.isRead()) tokens.requireReadable(path);
         else if (request.method().name().equals("DELETE")) tokens.requireReplaceable(path);
         else tokens.requireEditable(path);
@@ -214,9 +214,9 @@ public final class FilerRoutes {
     }
 
     /** Rejects a request body, which would be discarded although the client may have meant to store it. */
-    private static void requireNoContent(Request request, String what) {
+    private static void requireNoContent(Request request, String operation) {
         if (request.contentLength() == 0) return;
-        throw new HttpException(400, what + " request must not have a body; nothing was changed; to upload a file, omit these parameters");
+        throw new HttpException(400, operation + " request must not have a body; nothing was changed; to upload a file, omit these parameters");
     }
 
     private Response delete(Request request) throws IOException {
@@ -225,12 +225,12 @@ public final class FilerRoutes {
     }
 
     private Response write(Request request) throws IOException {
-        if (request.parameter(Moves.FROM).isPresent()) {
+        if (request.parameter(MoveHandler.FROM).isPresent()) {
             RequestParameters.MOVE.require(request);
             requireNoContent(request, "a move");
             return moves.move(request);
         }
-        if (request.parameter(Copies.FROM).isPresent()) {
+        if (request.parameter(CopyHandler.FROM).isPresent()) {
             RequestParameters.COPY.require(request);
             requireNoContent(request, "a copy");
             return copies.copy(request);

@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 
 /** Checks health by reading from the metadata store. */
 final class HealthCheck {
-    private static final EntryPath ANY = EntryPath.parse("/etc");
+    private static final EntryPath PROBE_PATH = EntryPath.parse("/etc");
 
-    private final Namespace names;
+    private final Namespace namespace;
 
-    HealthCheck(Namespace names) {
-        this.names = names;
+    HealthCheck(Namespace namespace) {
+        this.namespace = namespace;
     }
 
     /**
@@ -25,15 +25,15 @@ final class HealthCheck {
      * @param problem supplies the reason no file data can be served, or empty if some can
      */
     Response ready(Request request, Supplier<Optional<String>> problem) {
-        Response well = respond(request);
+        Response healthy = respond(request);
         Optional<String> reason = problem.get();
         if (reason.isPresent()) throw new HttpException(503, reason.get());
-        return well;
+        return healthy;
     }
 
     Response respond(Request request) {
         try {
-            names.find(ANY);
+            namespace.find(PROBE_PATH);
             return Response.of(200);
         } catch (IOException broken) {
             throw new HttpException(503, "metadata store is unavailable: " + broken.getMessage());

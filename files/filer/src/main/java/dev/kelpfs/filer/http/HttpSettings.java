@@ -52,14 +52,14 @@ public record HttpSettings(
      * @param maxBytes the maximum upload size
      * @param idleTimeout how long an upload may go without new data before it is deleted
      */
-    public record Resumable(String path, long maxBytes, Duration life) {
+    public record Resumable(String path, long maxBytes, Duration idleTimeout) {
         public static final Resumable NONE = new Resumable("", 1, Duration.ofDays(1));
 
         public Resumable {
-            boolean works = path.isEmpty() || (path.startsWith("/") && path.length() > 1 && !path.endsWith("/"));
-            if (!works) throw new IllegalArgumentException("tusBasePath must be empty or a path such as /.tus, got \"" + path + "\"");
+            boolean isValid = path.isEmpty() || (path.startsWith("/") && path.length() > 1 && !path.endsWith("/"));
+            if (!isValid) throw new IllegalArgumentException("tusBasePath must be empty or a path such as /.tus, got \"" + path + "\"");
             if (maxBytes < 1) throw new IllegalArgumentException("tusMaxSizeMB must be at least 1, got " + maxBytes + " bytes");
-            if (life.toSeconds() < 1) throw new IllegalArgumentException("tusSessionExpiry must be at least 1s, got " + life);
+            if (idleTimeout.toSeconds() < 1) throw new IllegalArgumentException("tusSessionExpiry must be at least 1s, got " + idleTimeout);
         }
     }
 

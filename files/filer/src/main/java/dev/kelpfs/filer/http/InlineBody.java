@@ -1,6 +1,6 @@
 package dev.kelpfs.filer.http;
 
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.http.HttpException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -16,7 +16,7 @@ final class InlineBody extends FilterInputStream {
 
     /** Returns the stream, wrapped with the size check if the request calls for inline content. */
     static InputStream checked(InputStream in, UploadOptions options) {
-        return options.isInline() && !options.changesPart() ? new InlineBody(in) : in;
+        return options.isInline() && !options.isPartial() ? new InlineBody(in) : in;
     }
 
     @Override
@@ -29,7 +29,7 @@ final class InlineBody extends FilterInputStream {
     public int read(byte[] to, int offset, int length) throws IOException {
         int count = in.read(to, offset, length);
         bytes += Math.max(0, count);
-        if (bytes < WriteTerms.MAX_INLINE_BYTES) return count;
-        throw new HttpException(413, "saveInside applies only to new files smaller than " + WriteTerms.MAX_INLINE_BYTES + " bytes");
+        if (bytes < WriteSpec.MAX_INLINE_BYTES) return count;
+        throw new HttpException(413, "saveInside applies only to new files smaller than " + WriteSpec.MAX_INLINE_BYTES + " bytes");
     }
 }

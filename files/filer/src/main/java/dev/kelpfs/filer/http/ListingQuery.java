@@ -17,9 +17,9 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
      *
      * @throws HttpException 400 if the limit is negative or not a number
      */
-    static ListingQuery of(Request request, long usualLimit) {
+    static ListingQuery of(Request request, long defaultLimit) {
         return new ListingQuery(
-                request.parameter("limit").filter(text -> !text.isEmpty()).map(ListingQuery::limit).orElse(usualLimit),
+                request.parameter("limit").filter(text -> !text.isEmpty()).map(ListingQuery::limit).orElse(defaultLimit),
                 request.parameter("lastFileName").orElse(""),
                 pattern(request, "namePattern"), pattern(request, "namePatternExclude"));
     }
@@ -28,7 +28,7 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
         return new NameRange(after, false, pattern.map(NamePattern::prefix).orElse(""));
     }
 
-    boolean admits(String name) {
+    boolean matches(String name) {
         return (pattern.isEmpty() || pattern.get().matches(name)) && (exclude.isEmpty() || !exclude.get().matches(name));
     }
 
@@ -40,7 +40,7 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
         try {
             long limit = Long.parseLong(text);
             if (limit >= 0) return limit;
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             // Rejected below.
         }
         throw new HttpException(400, "limit must be a non-negative number of entries, got \"" + text + "\"");

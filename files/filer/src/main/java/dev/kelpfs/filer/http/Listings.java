@@ -21,11 +21,11 @@ final class Listings {
     /** Row limit for HTML, because browsers become slow with more. */
     private static final long MAX_ROWS = 1000;
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final HttpSettings.Listing settings;
 
-    Listings(Namespace names, HttpSettings.Listing settings) {
-        this.names = names;
+    Listings(Namespace namespace, HttpSettings.Listing settings) {
+        this.namespace = namespace;
         this.settings = settings;
     }
 
@@ -61,13 +61,13 @@ final class Listings {
 
     private void list(EntryPath directory, ListingQuery query, Output output) throws IOException {
         String[] last = {query.after()};
-        long[] left = {query.limit()};
+        long[] remaining = {query.limit()};
         boolean[] hasMore = new boolean[1];
         if (query.limit() > 0) {
-            names.list(directory, query.names().expecting(query.limit() + 1), entry -> {
-                if (!query.admits(entry.getName())) return true;
+            namespace.list(directory, query.names().expecting(query.limit() + 1), entry -> {
+                if (!query.matches(entry.getName())) return true;
                 // Read one extra entry to find out whether there are more.
-                hasMore[0] = left[0]-- == 0;
+                hasMore[0] = remaining[0]-- == 0;
                 if (hasMore[0]) return false;
                 output.entry(directory.child(entry.getName()), entry);
                 last[0] = entry.getName();

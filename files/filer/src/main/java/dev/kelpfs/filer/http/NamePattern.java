@@ -11,7 +11,7 @@ import dev.kelpfs.http.HttpException;
 final class NamePattern {
     private static final int NONE = -1;
     /** Far longer than any name. */
-    private static final int MOST_CHARACTERS = 1000;
+    private static final int MAX_CHARACTERS = 1000;
 
     private final int[] pattern;
     /** For each bracket that opens a class, the index at which the class ends; otherwise {@link #NONE}. */
@@ -29,8 +29,8 @@ final class NamePattern {
      * @throws HttpException 400 if it is too long
      */
     static NamePattern of(String text) {
-        if (text.length() <= MOST_CHARACTERS) return new NamePattern(text.codePoints().toArray());
-        throw new HttpException(400, "name pattern must be at most " + MOST_CHARACTERS + " characters, got " + text.length());
+        if (text.length() <= MAX_CHARACTERS) return new NamePattern(text.codePoints().toArray());
+        throw new HttpException(400, "name pattern must be at most " + MAX_CHARACTERS + " characters, got " + text.length());
     }
 
     boolean matches(String name) {

@@ -33,15 +33,15 @@ final class PageForms {
     private static final int MAX_BYTES = 64 << 10;
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final UploadRequests uploads;
     private final FileWrites writes;
     private final TokenGuard tokens;
     private final int chunkBytes;
     private final boolean deletesDirectories;
 
-    PageForms(Namespace names, UploadRequests uploads, FileWrites writes, TokenGuard tokens, int chunkBytes, boolean deletesDirectories) {
-        this.names = names;
+    PageForms(Namespace namespace, UploadRequests uploads, FileWrites writes, TokenGuard tokens, int chunkBytes, boolean deletesDirectories) {
+        this.namespace = namespace;
         this.uploads = uploads;
         this.writes = writes;
         this.tokens = tokens;
@@ -60,11 +60,11 @@ final class PageForms {
             boolean isChange = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").startsWith(FORM);
             if (isChange) return change(request, directory, fields(request));
             uploads.post(request);
-            return shown(directory);
-        } catch (NamespaceException refused) {
-            return failed(directory, Refusals.of(refused));
-        } catch (HttpException refused) {
-            return failed(directory, refused);
+            return redirectTo(directory);
+        } catch (NamespaceException rejected) {
+            return errorPage(directory, FilerErrors.of(rejected));
+        } catch (HttpException rejected) {
+            return errorPage(directory, rejected);
         }
     }
 
@@ -73,44 +73,44 @@ final class PageForms {
         switch (fields.first("do").orElse("")) {
             case "folder" -> {
                 tokens.requireEditable(path);
-                writes.makeDirectory(path, UploadOptions.usual(chunkBytes, Ttl.NONE), Map.of(), Precondition.NONE);
+                writes.createDirectory(path, UploadOptions.defaults(chunkBytes, Ttl.NONE), Map.of(), Precondition.NONE);
             }
             case "rename" -> {
                 String to = fields.first("to").orElse("");
                 EntryPath target = RequestPath.pathOf(to.startsWith("/") ? to : directory.isRoot() ? "/" + to : directory + "/" + to);
                 tokens.require(request, List.of(path, target));
-                tokens.requireReadableWithAllBelow(path);
+                tokens.requireTreeReadable(path);
                 tokens.requireReplaceable(path);
                 tokens.requireReplaceable(target);
-                names.requireNoVersions(path);
-                names.requireNoVersions(target);
+                namespace.requireNoVersions(path);
+                namespace.requireNoVersions(target);
                 // Never overwrite: a user typing a name cannot see that it is already taken.
-                names.rename(path, target, new RenameOptions(false, true, Precondition.NONE, Origin.HERE));
+                namespace.rename(path, target, new RenameOptions(false, true, Precondition.NONE, Origin.LOCAL));
             }
             case "delete" -> {
-                if (!deletesDirectories && names.find(path).filter(EntryMode::isDirectory).isPresent()) {
+                if (!deletesDirectories && namespace.find(path).filter(EntryMode::isDirectory).isPresent()) {
                     throw new HttpException(403, "deleting directories from this page is disabled; see the filer's -ui.deleteDir flag");
                 }
                 tokens.requireReplaceable(path);
-                names.requireNoVersions(path);
+                namespace.requireNoVersions(path);
                 boolean recursive = fields.first("recursive").orElse("").equals("true");
                 try {
-                    names.delete(path, recursive ? DeleteOptions.DEFAULT.recursively() : DeleteOptions.DEFAULT);
-                } catch (NamespaceException refused) {
-                    if (refused.reason() != Reason.NOT_EMPTY) throw refused;
-                    return question(directory, path);
+                    namespace.delete(path, recursive ? DeleteOptions.DEFAULT.recursively() : DeleteOptions.DEFAULT);
+                } catch (NamespaceException rejected) {
+                    if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
+                    return confirmDelete(directory, path);
                 }
             }
             default -> throw new HttpException(400, "missing or unknown form action");
         }
-        return shown(directory);
+        return redirectTo(directory);
     }
 
-    private static Response shown(EntryPath directory) {
+    private static Response redirectTo(EntryPath directory) {
         return Response.of(303).header(HttpHeaderNames.LOCATION, directory.isRoot() ? "/" : PercentCoding.encodePath(directory + "/"));
     }
 
-    private static Response question(EntryPath directory, EntryPath path) {
+    private static Response confirmDelete(EntryPath directory, EntryPath path) {
         return PageText.page(200).body(PageText.head("Delete " + path.name()) + """
                 <main class="message">
                 <h1>Delete %1$s and all its contents?</h1>
@@ -121,14 +121,14 @@ final class PageForms {
                 """.formatted(escaped(path.name()), action(directory), address(directory)));
     }
 
-    private static Response failed(EntryPath directory, HttpException refused) {
-        return PageText.page(refused.status()).body(PageText.head("Operation failed") + """
+    private static Response errorPage(EntryPath directory, HttpException rejected) {
+        return PageText.page(rejected.status()).body(PageText.head("Operation failed") + """
                 <main class="message">
                 <h1>Operation failed</h1>
                 <p>%s</p>
                 <p><a href="%s">Back to folder</a></p>
                 </main>
-                """.formatted(escaped(refused.reason()), address(directory)));
+                """.formatted(escaped(rejected.reason()), address(directory)));
     }
 
     private static Query fields(Request request) throws IOException {

@@ -24,15 +24,15 @@ final class PartialWrites {
      */
     static void require(Entry current, UploadMetadata file, UploadOptions options) {
         requirePlain(current);
-        Ttl kept = Ttl.covering(Math.max(0, current.getAttributes().getTtlSec()));
-        options.ttl().filter(ttl -> !ttl.duration().equals(kept.duration()))
-                .ifPresent(ttl -> refuse("ttl", kept.isNone() ? "none" : kept.toString(), ttl.isNone() ? "none" : ttl.toString()));
+        Ttl existing = Ttl.covering(Math.max(0, current.getAttributes().getTtlSec()));
+        options.ttl().filter(ttl -> !ttl.duration().equals(existing.duration()))
+                .ifPresent(ttl -> reject("ttl", existing.isNone() ? "none" : existing.toString(), ttl.isNone() ? "none" : ttl.toString()));
         int permissions = current.getAttributes().getFileMode() & PERMISSIONS;
         options.mode().filter(mode -> mode != permissions)
-                .ifPresent(mode -> refuse("mode", Integer.toOctalString(permissions), Integer.toOctalString(mode)));
+                .ifPresent(mode -> reject("mode", Integer.toOctalString(permissions), Integer.toOctalString(mode)));
         String encoding = encoding(current.getExtendedOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY));
         String sent = encoding(file.headers().getOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY));
-        if (!sent.equalsIgnoreCase(encoding)) refuse(StoredHeaders.CONTENT_ENCODING, encoding, sent);
+        if (!sent.equalsIgnoreCase(encoding)) reject(StoredHeaders.CONTENT_ENCODING, encoding, sent);
     }
 
     /**
@@ -49,7 +49,7 @@ final class PartialWrites {
         return header.isEmpty() ? "none" : header.toStringUtf8();
     }
 
-    private static void refuse(String what, String kept, String sent) {
-        throw new HttpException(400, "file has " + what + " " + kept + ", not " + sent + ", and a partial write cannot change that; nothing was stored; omit " + what + " or upload the whole file again");
+    private static void reject(String attribute, String existing, String sent) {
+        throw new HttpException(400, "file has " + attribute + " " + existing + ", not " + sent + ", and a partial write cannot change that; nothing was stored; omit " + attribute + " or upload the whole file again");
     }
 }

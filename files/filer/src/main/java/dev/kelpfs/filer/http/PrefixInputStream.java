@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * from {@link #failure}. Used for uploads that keep the bytes received so far.
  */
 final class PrefixInputStream extends FilterInputStream {
-    private long left;
+    private long remaining;
     private @Nullable IOException failure;
 
     /**
@@ -18,9 +18,9 @@ final class PrefixInputStream extends FilterInputStream {
      *
      * @param maxBytes the maximum number of bytes to read
      */
-    PrefixInputStream(InputStream in, long most) {
+    PrefixInputStream(InputStream in, long maxBytes) {
         super(in);
-        this.left = most;
+        this.remaining = maxBytes;
     }
 
     /** Returns the reason the stream ended early, or null if it did not. */
@@ -37,13 +37,13 @@ final class PrefixInputStream extends FilterInputStream {
     @Override
     public int read(byte[] to, int offset, int length) {
         if (length == 0) return 0;
-        if (left == 0 || failure != null) return -1;
+        if (remaining == 0 || failure != null) return -1;
         try {
-            int count = in.read(to, offset, (int) Math.min(length, left));
-            if (count > 0) left -= count;
+            int count = in.read(to, offset, (int) Math.min(length, remaining));
+            if (count > 0) remaining -= count;
             return count;
-        } catch (IOException brokenOff) {
-            failure = brokenOff;
+        } catch (IOException aborted) {
+            failure = aborted;
             return -1;
         }
     }

@@ -24,9 +24,9 @@ final class RequestConditions {
     /** Returns the request's preconditions, or {@link Precondition#NONE} if it has none. */
     static Precondition of(Request request, EntryPath path) {
         HttpHeaders headers = request.headers();
-        boolean hasSome = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_NONE_MATCH)
+        boolean isConditional = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_NONE_MATCH)
                 || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
-        return hasSome ? current -> require(request, path, current) : Precondition.NONE;
+        return isConditional ? current -> require(request, path, current) : Precondition.NONE;
     }
 
     private static void require(Request request, EntryPath path, Optional<Entry> current) throws NamespaceException {

@@ -18,8 +18,8 @@ enum RequestParameters {
             "rack", "replication", "saveInside", "skipCheckParentDir", "ttl")),
     DIRECTORY("directory creation", List.of("fsync", "mode", "skipCheckParentDir")),
     RESUMABLE("a resumable upload", List.of()),
-    MOVE("a move", List.of(Moves.FROM, "overwrite")),
-    COPY("a copy", List.of(Copies.FROM, "copy.dstInode", "copy.dstMtime", "copy.dstSize", "copy.requestId", "copy.srcInode",
+    MOVE("a move", List.of(MoveHandler.FROM, "overwrite")),
+    COPY("a copy", List.of(CopyHandler.FROM, "copy.dstInode", "copy.dstMtime", "copy.dstSize", "copy.requestId", "copy.srcInode",
             "copy.srcMtime", "copy.srcSize", "dataOnly", "overwrite")),
     DELETION("a delete", List.of("recursive", "skipChunkDeletion")),
     TAGS("a tag update", List.of(TagRequests.PARAMETER));
@@ -27,12 +27,12 @@ enum RequestParameters {
     private static final KnownParameters ALL = KnownParameters.of(
             Stream.of(values()).flatMap(kind -> kind.names.stream()).distinct().toList());
 
-    private final String what;
+    private final String description;
     @SuppressWarnings("ImmutableEnumChecker") // always an unmodifiable list
     private final List<String> names;
 
-    RequestParameters(String what, List<String> names) {
-        this.what = what;
+    RequestParameters(String description, List<String> names) {
+        this.description = description;
         this.names = names;
     }
 
@@ -50,7 +50,7 @@ enum RequestParameters {
             for (String name : other.names) {
                 if (names.contains(name) || request.parameter(name).orElse("").isEmpty()) continue;
                 String known = names.isEmpty() ? "" : ", which supports " + String.join(", ", names);
-                throw new HttpException(400, name + " has no effect on " + what + known + "; nothing was changed");
+                throw new HttpException(400, name + " has no effect on " + description + known + "; nothing was changed");
             }
         }
     }

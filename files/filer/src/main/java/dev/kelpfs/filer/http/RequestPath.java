@@ -24,8 +24,8 @@ record RequestPath(EntryPath path, boolean isDirectory) {
         String path = request.path();
         // Decoding replaces invalid UTF-8 with this character, so it is valid only if the request encoded it
         // explicitly.
-        boolean hasOtherBytes = path.indexOf(REPLACEMENT) >= 0 && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);
-        if (hasOtherBytes) throw new HttpException(400, "path is not valid UTF-8");
+        boolean hasInvalidUtf8 = path.indexOf(REPLACEMENT) >= 0 && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);
+        if (hasInvalidUtf8) throw new HttpException(400, "path is not valid UTF-8");
         return new RequestPath(pathOf(path), path.endsWith("/"));
     }
 
@@ -37,8 +37,8 @@ record RequestPath(EntryPath path, boolean isDirectory) {
     static EntryPath pathOf(String text) {
         try {
             return EntryPath.parse(text);
-        } catch (EntryPathException impossible) {
-            throw refusal(impossible);
+        } catch (EntryPathException invalid) {
+            throw rejection(invalid);
         }
     }
 
@@ -50,12 +50,12 @@ record RequestPath(EntryPath path, boolean isDirectory) {
     EntryPath child(String name) {
         try {
             return path.child(name);
-        } catch (EntryPathException impossible) {
-            throw refusal(impossible);
+        } catch (EntryPathException invalid) {
+            throw rejection(invalid);
         }
     }
 
-    private static HttpException refusal(EntryPathException impossible) {
-        return new HttpException(impossible.isTooLong() ? 414 : 400, String.valueOf(impossible.getMessage()));
+    private static HttpException rejection(EntryPathException invalid) {
+        return new HttpException(invalid.isTooLong() ? 414 : 400, String.valueOf(invalid.getMessage()));
     }
 }

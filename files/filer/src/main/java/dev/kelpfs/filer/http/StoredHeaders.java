@@ -20,7 +20,7 @@ final class StoredHeaders {
     static final String CONTENT_ENCODING = "Content-Encoding";
 
     private static final String GATEWAY_PREFIX = "Seaweed-X-Amz-";
-    private static final Set<String> KEPT = Set.of("Cache-Control", "Expires", "Content-Language", CONTENT_DISPOSITION);
+    private static final Set<String> STORED = Set.of("Cache-Control", "Expires", "Content-Language", CONTENT_DISPOSITION);
     private static final String RESPONSE_DISPOSITION = "Response-Content-Disposition";
     /** Headers that the server sets itself. */
     private static final Set<String> RESERVED = Set.of("date", "connection", "content-length", "transfer-encoding", "content-range");
@@ -29,10 +29,10 @@ final class StoredHeaders {
 
     /** Returns the request headers to store with the file. */
     static Map<String, ByteString> of(Request request) {
-        Map<String, ByteString> kept = new HashMap<>(tags(request));
-        for (String name : KEPT) request.header(name).ifPresent(value -> kept.put(name, bytes(value)));
-        request.header(RESPONSE_DISPOSITION).ifPresent(value -> kept.putIfAbsent(CONTENT_DISPOSITION, bytes(value)));
-        return kept;
+        Map<String, ByteString> stored = new HashMap<>(tags(request));
+        for (String name : STORED) request.header(name).ifPresent(value -> stored.put(name, bytes(value)));
+        request.header(RESPONSE_DISPOSITION).ifPresent(value -> stored.putIfAbsent(CONTENT_DISPOSITION, bytes(value)));
+        return stored;
     }
 
     /** Returns only the headers with the {@code Seaweed-} prefix. */

@@ -27,10 +27,10 @@ import java.util.stream.Collectors;
 final class TagRequests {
     static final String PARAMETER = "tagging";
 
-    private final Namespace names;
+    private final Namespace namespace;
 
-    TagRequests(Namespace names) {
-        this.names = names;
+    TagRequests(Namespace namespace) {
+        this.namespace = namespace;
     }
 
     Response put(Request request) throws IOException {
@@ -76,9 +76,9 @@ final class TagRequests {
         EntryPath path = RequestPath.of(request).path();
         EntryEdit edit = current -> change.of(current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)));
         try {
-            return names.edit(path, edit, WriteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path))).event().isPresent();
-        } catch (NamespaceException refused) {
-            throw Refusals.of(refused);
+            return namespace.edit(path, edit, WriteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path))).event().isPresent();
+        } catch (NamespaceException rejected) {
+            throw FilerErrors.of(rejected);
         }
     }
 }

@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
 
 /** Writes buffered text to a response body. Not thread-safe. */
 final class TextSink {
-    private static final int PIECE_CHARS = 16 << 10;
+    private static final int BUFFER_CHARS = 16 << 10;
 
     private final BodySink sink;
-    private final StringBuilder text = new StringBuilder(PIECE_CHARS + 1024);
+    private final StringBuilder text = new StringBuilder(BUFFER_CHARS + 1024);
 
     TextSink(BodySink sink) {
         this.sink = sink;
@@ -20,7 +20,7 @@ final class TextSink {
 
     TextSink write(String part) throws IOException {
         text.append(part);
-        if (text.length() >= PIECE_CHARS) flush();
+        if (text.length() >= BUFFER_CHARS) flush();
         return this;
     }
 

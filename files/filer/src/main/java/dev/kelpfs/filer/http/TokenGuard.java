@@ -20,7 +20,7 @@ import java.util.List;
  */
 final class TokenGuard {
     @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace or suppressed exceptions
-    private static final HttpException REFUSED = new HttpException(401, "wrong jwt");
+    private static final HttpException UNAUTHORIZED = new HttpException(401, "wrong jwt");
 
     private final AccessControl access;
 
@@ -37,11 +37,11 @@ final class TokenGuard {
     void require(Request request, List<EntryPath> paths) {
         TokenKey key = request.isRead() ? access.filerReads() : access.filerWrites();
         if (!key.isSet()) return;
-        TokenClaims claims = key.claims(RequestToken.of(request)).orElseThrow(() -> REFUSED);
+        TokenClaims claims = key.claims(RequestToken.of(request)).orElseThrow(() -> UNAUTHORIZED);
         List<String> methods = claims.texts("allowed_methods");
-        if (!methods.isEmpty() && !methods.contains(request.method().name())) throw REFUSED;
+        if (!methods.isEmpty() && !methods.contains(request.method().name())) throw UNAUTHORIZED;
         List<String> prefixes = claims.texts("allowed_prefixes");
-        if (!prefixes.isEmpty() && !paths.stream().allMatch(path -> isBelowOne(path, prefixes))) throw REFUSED;
+        if (!prefixes.isEmpty() && !paths.stream().allMatch(path -> isUnderAny(path, prefixes))) throw UNAUTHORIZED;
     }
 
     /**
@@ -61,7 +61,7 @@ final class TokenGuard {
      * @throws HttpException 403 if it is in a secret directory and reads are unauthenticated
      */
     void requireReadable(EntryPath path) {
-        if (SecretDirectories.hold(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
+        if (SecretDirectories.contains(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
     /**
@@ -70,7 +70,7 @@ final class TokenGuard {
      * @throws HttpException 403 if it is in a secret directory and writes are unauthenticated
      */
     void requireEditable(EntryPath path) {
-        if (SecretDirectories.hold(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
+        if (SecretDirectories.contains(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
     }
 
     /**
@@ -79,15 +79,15 @@ final class TokenGuard {
      * @throws HttpException 403 if it is in or above a secret directory and writes are unauthenticated
      */
     void requireReplaceable(EntryPath path) {
-        if (SecretDirectories.hold(path) || holdsSecrets(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
+        if (SecretDirectories.contains(path) || holdsSecrets(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
     }
 
     /**
      * Checks that a path may be moved or copied, which could make it publicly readable. Throws like
      * {@link #requireReadable}.
      */
-    void requireReadableWithAllBelow(EntryPath path) {
-        if (SecretDirectories.hold(path) || holdsSecrets(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
+    void requireTreeReadable(EntryPath path) {
+        if (SecretDirectories.contains(path) || holdsSecrets(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
     /** Returns whether a secret directory lies below the path. Excludes the root, which is never modified itself. */
@@ -95,17 +95,17 @@ final class TokenGuard {
         return !path.isRoot() && !SecretDirectories.below(path).isEmpty();
     }
 
-    private static void requireKey(TokenKey key, String what, String setting) {
+    private static void requireKey(TokenKey key, String verb, String setting) {
         if (key.isSet()) return;
-        throw new HttpException(403, "directories containing secrets can only be " + what + " over gRPC (as weed shell does) or over HTTP with a token; set " + setting + " in security.toml");
+        throw new HttpException(403, "directories containing secrets can only be " + verb + " over gRPC (as weed shell does) or over HTTP with a token; set " + setting + " in security.toml");
     }
 
-    private static boolean isBelowOne(EntryPath path, List<String> prefixes) {
+    private static boolean isUnderAny(EntryPath path, List<String> prefixes) {
         for (String text : prefixes) {
             try {
                 EntryPath prefix = EntryPath.parse(text);
                 if (prefix.isRoot() || path.equals(prefix) || path.isBelow(prefix)) return true;
-            } catch (EntryPathException noPath) {
+            } catch (EntryPathException invalidPath) {
                 // An invalid prefix grants nothing.
             }
         }

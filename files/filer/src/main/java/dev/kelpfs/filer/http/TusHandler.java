@@ -55,20 +55,20 @@ final class TusHandler {
     Response respond(Request request) {
         try {
             return dispatch(request).header(RESUMABLE, TusHeaders.VERSION);
-        } catch (NamespaceException refused) {
-            return error(Refusals.of(refused));
-        } catch (HttpException refused) {
-            return error(refused);
-        } catch (RequestBodyException brokenOff) {
-            return error(new HttpException(brokenOff.status(), String.valueOf(brokenOff.getMessage())));
+        } catch (NamespaceException rejected) {
+            return error(FilerErrors.of(rejected));
+        } catch (HttpException rejected) {
+            return error(rejected);
+        } catch (RequestBodyException aborted) {
+            return error(new HttpException(aborted.status(), String.valueOf(aborted.getMessage())));
         } catch (IOException failed) {
-            return error(Refusals.explained(failed) instanceof HttpException known ? known
+            return error(FilerErrors.explained(failed) instanceof HttpException known ? known
                     : new HttpException(500, String.valueOf(failed.getMessage())));
         }
     }
 
-    private static Response error(HttpException refused) {
-        return ErrorResponses.withRetry(Response.error(refused.status(), refused.reason())).header(RESUMABLE, TusHeaders.VERSION);
+    private static Response error(HttpException rejected) {
+        return ErrorResponses.withRetry(Response.error(rejected.status(), rejected.reason())).header(RESUMABLE, TusHeaders.VERSION);
     }
 
     private Response dispatch(Request request) throws NamespaceException, IOException {
@@ -109,7 +109,7 @@ final class TusHandler {
         UUID id = new UUID(random.nextLong(), random.nextLong());
         Response created = Response.of(201).header(HttpHeaderNames.LOCATION, uploadBase + id);
         if (concat.startsWith(FINAL)) {
-            join(request, target, concat.substring(FINAL.length()));
+            concatenate(request, target, concat.substring(FINAL.length()));
             return created;
         }
         if (!concat.isEmpty() && !concat.equals(PARTIAL)) {
@@ -117,7 +117,7 @@ final class TusHandler {
         }
         long bytes = TusHeaders.number(request, LENGTH).orElseThrow(() -> new HttpException(400, "missing " + LENGTH + " header"));
         requireLength(bytes);
-        TusUpload upload = new TusUpload(target, bytes, TusHeaders.mime(request), writes.usualTtl(target), StoredHeaders.of(request),
+        TusUpload upload = new TusUpload(target, bytes, TusHeaders.mime(request), writes.defaultTtl(target), StoredHeaders.of(request),
                 concat.equals(PARTIAL));
         EntryPath path = TusUpload.DIRECTORY.child(id.toString());
         uploads.create(path, upload);
@@ -154,10 +154,10 @@ final class TusHandler {
     }
 
     /** Concatenates the partial uploads at the given URLs into one file. */
-    private void join(Request request, EntryPath target, String addresses) throws NamespaceException, IOException {
+    private void concatenate(Request request, EntryPath target, String addresses) throws NamespaceException, IOException {
         if (request.contentLength() != 0) throw new HttpException(403, "a final upload must not have a body");
         List<EntryPath> parts = new ArrayList<>();
-        Ttl ttl = writes.usualTtl(target);
+        Ttl ttl = writes.defaultTtl(target);
         long bytes = 0;
         for (String address : addresses.strip().split("\\s+")) {
             int at = address.indexOf(uploadBase);
@@ -230,7 +230,7 @@ final class TusHandler {
     private EntryPath uploadPath(String address) {
         try {
             return TusUpload.DIRECTORY.child(UUID.fromString(address.substring(uploadBase.length())).toString());
-        } catch (IllegalArgumentException noId) {
+        } catch (IllegalArgumentException invalidId) {
             throw new HttpException(404, "no such upload");
         }
     }

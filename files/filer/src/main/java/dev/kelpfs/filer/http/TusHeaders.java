@@ -11,7 +11,7 @@ final class TusHeaders {
     static final String VERSION = "1.0.0";
     static final String CONTENT_TYPE = "application/offset+octet-stream";
 
-    private static final String TYPE_OF_FILE = "content-type";
+    private static final String MIME_KEY = "content-type";
 
     private TusHeaders() {}
 
@@ -26,7 +26,7 @@ final class TusHeaders {
         try {
             long value = Long.parseLong(text);
             if (value >= 0) return OptionalLong.of(value);
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             // Rejected below, like a negative value.
         }
         throw new HttpException(400, header + " must be a number of bytes, got \"" + text + "\"");
@@ -34,7 +34,7 @@ final class TusHeaders {
 
     /** Returns the file's media type, or an empty string if none was sent. */
     static String mime(Request request) {
-        return metadata(request, TYPE_OF_FILE);
+        return metadata(request, MIME_KEY);
     }
 
     /**
@@ -49,7 +49,7 @@ final class TusHeaders {
             if (!parts[0].equals(key) || parts.length < 2) continue;
             try {
                 return new String(Base64.getDecoder().decode(parts[1].strip()), StandardCharsets.UTF_8);
-            } catch (IllegalArgumentException unreadable) {
+            } catch (IllegalArgumentException malformed) {
                 throw new HttpException(400, "Upload-Metadata value for " + key + " is not valid Base64; nothing was stored");
             }
         }

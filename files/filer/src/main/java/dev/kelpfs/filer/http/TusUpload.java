@@ -39,7 +39,7 @@ record TusUpload(EntryPath target, long bytes, String mime, Ttl ttl, Map<String,
                 headers, entry.containsExtended(PARTIAL));
     }
 
-    static boolean isOne(Entry entry) {
+    static boolean isUpload(Entry entry) {
         return entry.containsExtended(TARGET) && entry.containsExtended(BYTES);
     }
 

@@ -32,38 +32,38 @@ import java.util.concurrent.atomic.AtomicLong;
 final class TusUploads {
     private static final int FILE_MODE = 0644;
     /** Bytes per commit, which bounds the data lost if the filer crashes. */
-    private static final long STEP_BYTES = 64 << 20;
-    private static final Duration BETWEEN_SWEEPS = Duration.ofHours(1);
+    private static final long COMMIT_INTERVAL_BYTES = 64 << 20;
+    private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final FileWriter files;
-    private final ManifestWriter folding;
+    private final ManifestWriter manifestWriter;
     private final HttpSettings settings;
     private final InstantSource clock;
     private final AtomicLong sweptSeconds = new AtomicLong();
 
-    TusUploads(Namespace names, FileWriter files, ManifestWriter folding, HttpSettings settings, InstantSource clock) {
-        this.names = names;
+    TusUploads(Namespace namespace, FileWriter files, ManifestWriter manifestWriter, HttpSettings settings, InstantSource clock) {
+        this.namespace = namespace;
         this.files = files;
-        this.folding = folding;
+        this.manifestWriter = manifestWriter;
         this.settings = settings;
         this.clock = clock;
     }
 
     /** Finds the upload at a path. */
     Optional<Entry> find(EntryPath path) throws IOException {
-        return names.find(path).filter(TusUpload::isOne);
+        return namespace.find(path).filter(TusUpload::isUpload);
     }
 
     void create(EntryPath path, TusUpload upload) throws NamespaceException, IOException {
         sweep();
         UploadMetadata state = new UploadMetadata("", ByteString.EMPTY, upload.attributes());
-        Entry begun = edits().file(WrittenContent.NOTHING, state, options(Ttl.NONE));
-        names.create(path, begun, WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT));
+        Entry initial = entryFactory().file(WrittenContent.EMPTY, state, options(Ttl.NONE));
+        namespace.create(path, initial, WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT));
     }
 
     void delete(EntryPath path) throws NamespaceException, IOException {
-        names.delete(path, DeleteOptions.DEFAULT);
+        namespace.delete(path, DeleteOptions.DEFAULT);
     }
 
     /**
@@ -75,7 +75,7 @@ final class TusUploads {
     long append(EntryPath path, TusUpload upload, long offset, long bytes, InputStream in) throws NamespaceException, IOException {
         long position = offset;
         while (position < offset + bytes) {
-            PrefixInputStream step = new PrefixInputStream(in, Math.min(STEP_BYTES, offset + bytes - position));
+            PrefixInputStream step = new PrefixInputStream(in, Math.min(COMMIT_INTERVAL_BYTES, offset + bytes - position));
             long begin = position;
             long stored = files.write(
                     upload.target(), step, options(upload.ttl()).appending().terms(upload.mime(), -1), content -> content, content -> {
@@ -83,8 +83,8 @@ final class TusUploads {
                         return content.bytes();
                     });
             position += stored;
-            IOException brokenOff = step.failure();
-            if (brokenOff != null) throw brokenOff;
+            IOException aborted = step.failure();
+            if (aborted != null) throw aborted;
             if (stored == 0) return position;
         }
         return position;
@@ -95,8 +95,8 @@ final class TusUploads {
             if (current.isEmpty()) throw new NamespaceException(Reason.NOT_FOUND, path);
             if (TusUpload.offset(current.get()) != offset) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
         };
-        names.edit(
-                path, current -> edits().changed(path, current, content, UploadMetadata.UNKNOWN, options(Ttl.NONE).appending()),
+        namespace.edit(
+                path, current -> entryFactory().changed(path, current, content, UploadMetadata.UNKNOWN, options(Ttl.NONE).appending()),
                 WriteOptions.DEFAULT.onlyIf(fits));
     }
 
@@ -104,7 +104,7 @@ final class TusUploads {
     void complete(List<EntryPath> uploads, TusUpload file) throws NamespaceException, IOException {
         List<EntryPath> touched = new ArrayList<>(uploads);
         touched.add(file.target());
-        Entry written = names.change(touched, changes -> {
+        Entry written = namespace.change(touched, changes -> {
             List<FileChunk> chunks = new ArrayList<>();
             long offset = 0;
             long begin = clock.instant().getEpochSecond();
@@ -116,44 +116,44 @@ final class TusUploads {
                 changes.delete(path, DeleteOptions.DEFAULT.keepingData());
             }
             WrittenContent whole = new WrittenContent(chunks, offset, ByteString.EMPTY);
-            UploadMetadata described = new UploadMetadata(file.mime(), ByteString.EMPTY, file.headers());
-            Entry made = edits().file(whole, described, options(file.ttl()));
-            return changes.create(file.target(), file.ttl().isNone() ? made : created(made, begin), WriteOptions.DEFAULT.complete());
+            UploadMetadata metadata = new UploadMetadata(file.mime(), ByteString.EMPTY, file.headers());
+            Entry newEntry = entryFactory().file(whole, metadata, options(file.ttl()));
+            return changes.create(file.target(), file.ttl().isNone() ? newEntry : created(newEntry, begin), WriteOptions.DEFAULT.complete());
         });
-        folding.written(file.target(), written);
+        manifestWriter.written(file.target(), written);
     }
 
     /** Backdates the file's creation time, because its TTL must start with that of its oldest data. */
     private Entry created(Entry file, long seconds) throws NamespaceException {
-        Entry made = file.toBuilder().setAttributes(file.getAttributes().toBuilder().setCrtime(seconds)).build();
-        if (!Expiry.isExpired(made, clock.instant().getEpochSecond())) return made;
+        Entry newEntry = file.toBuilder().setAttributes(file.getAttributes().toBuilder().setCrtime(seconds)).build();
+        if (!Expiry.isExpired(newEntry, clock.instant().getEpochSecond())) return newEntry;
         throw new NamespaceException(Reason.INVALID, "the upload took longer than the TTL of its path; upload it again within the TTL");
     }
 
     private void sweep() throws IOException {
         long now = clock.instant().getEpochSecond();
         long last = sweptSeconds.get();
-        if (now - last < BETWEEN_SWEEPS.toSeconds() || !sweptSeconds.compareAndSet(last, now)) return;
+        if (now - last < SWEEP_INTERVAL.toSeconds() || !sweptSeconds.compareAndSet(last, now)) return;
         List<EntryPath> old = new ArrayList<>();
-        long oldest = now - settings.resumable().life().toSeconds();
-        names.list(TusUpload.DIRECTORY, NameRange.ALL, upload -> {
+        long oldest = now - settings.resumable().idleTimeout().toSeconds();
+        namespace.list(TusUpload.DIRECTORY, NameRange.ALL, upload -> {
             if (upload.getAttributes().getMtime() < oldest) old.add(TusUpload.DIRECTORY.child(upload.getName()));
             return true;
         });
         for (EntryPath path : old) {
             try {
-                names.delete(path, DeleteOptions.DEFAULT.recursively());
+                namespace.delete(path, DeleteOptions.DEFAULT.recursively());
             } catch (NamespaceException busy) {
                 // The next sweep deletes it.
             }
         }
     }
 
-    private EntryFactory edits() {
+    private EntryFactory entryFactory() {
         return new EntryFactory(settings.owner(), clock.instant());
     }
 
     private UploadOptions options(Ttl ttl) {
-        return UploadOptions.usual(settings.chunkBytes(), ttl).withMode(FILE_MODE);
+        return UploadOptions.defaults(settings.chunkBytes(), ttl).withMode(FILE_MODE);
     }
 }

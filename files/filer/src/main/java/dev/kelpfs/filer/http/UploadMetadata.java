@@ -26,7 +26,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
 
     private static final String OCTET_STREAM = "application/octet-stream";
     /** The default type sent by curl and wget, which is treated as unknown. */
-    private static final String DEFAULT_OF_CLIENTS = "application/x-www-form-urlencoded";
+    private static final String CLIENT_DEFAULT_TYPE = "application/x-www-form-urlencoded";
     private static final int MD5_BYTES = 16;
 
     /** Returns the metadata of a file sent as the entire request body. */
@@ -49,7 +49,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
         Map<String, ByteString> headers = new HashMap<>(StoredHeaders.of(request));
         String lower = encoding.toLowerCase(Locale.ROOT);
         if (!lower.isEmpty() && !lower.equals("identity")) headers.put(StoredHeaders.CONTENT_ENCODING, ByteString.copyFromUtf8(encoding));
-        boolean unknown = type.equals(OCTET_STREAM) || type.equals(DEFAULT_OF_CLIENTS);
+        boolean unknown = type.equals(OCTET_STREAM) || type.equals(CLIENT_DEFAULT_TYPE);
         return new UploadMetadata(unknown ? "" : HeaderText.fromWire(type), digest(md5), headers);
     }
 
@@ -69,7 +69,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
         try {
             byte[] digest = text.length() == 2 * MD5_BYTES ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text);
             if (digest.length == MD5_BYTES) return ByteString.copyFrom(digest);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException malformed) {
             // Rejected below.
         }
         throw new HttpException(400, "Content-MD5 must be 16 bytes in base64 or hex, got \"" + text + "\"");

@@ -1,8 +1,8 @@
 package dev.kelpfs.filer.http;
 
-import dev.kelpfs.chunks.WriteTerms;
-import dev.kelpfs.chunks.WriteTerms.Inlining;
-import dev.kelpfs.chunks.WriteTerms.Place;
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.chunks.WriteSpec.Inlining;
+import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.content.BooleanParameter;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryMode;
@@ -42,7 +42,7 @@ record UploadOptions(
      * @param defaultChunkBytes the default chunk size
      * @throws HttpException 400 if a parameter is invalid
      */
-    static UploadOptions of(Request request, int usualChunkBytes) {
+    static UploadOptions of(Request request, int defaultChunkBytes) {
         Query query = request.query();
         boolean appends = isAppend(text(query, "op"));
         OptionalLong offset = offset(text(query, "offset"));
@@ -56,12 +56,12 @@ record UploadOptions(
         }
         return new UploadOptions(
                 place, ttl(text(query, "ttl")), BooleanParameter.of(request, "fsync"), isInline,
-                chunkBytes(text(query, "maxMB"), usualChunkBytes), mode(text(query, "mode")), appends, offset.orElse(0),
+                chunkBytes(text(query, "maxMB"), defaultChunkBytes), mode(text(query, "mode")), appends, offset.orElse(0),
                 BooleanParameter.of(request, "overwrite").orElse(true));
     }
 
     /** Returns the options for a whole-file upload without query parameters. */
-    static UploadOptions usual(int chunkBytes, Ttl ttl) {
+    static UploadOptions defaults(int chunkBytes, Ttl ttl) {
         return new UploadOptions(
                 Place.ANY, Optional.of(ttl), Optional.empty(), false, chunkBytes, Optional.empty(), false, 0, true);
     }
@@ -91,14 +91,14 @@ record UploadOptions(
      *
      * @param expectedBytes the maximum content length, or -1 if unknown
      */
-    WriteTerms terms(String mime, long expectedBytes) {
-        WriteTerms terms = WriteTerms.of(mime, expectedBytes).at(offset).placed(place).withSync(isSynced).withChunksOf(chunkBytes)
-                .with(changesPart() ? Inlining.NONE : isInline ? Inlining.WANTED : Inlining.ALLOWED);
+    WriteSpec terms(String mime, long expectedBytes) {
+        WriteSpec terms = WriteSpec.of(mime, expectedBytes).at(offset).placed(place).withSync(isSynced).withChunksOf(chunkBytes)
+                .with(isPartial() ? Inlining.NONE : isInline ? Inlining.WANTED : Inlining.ALLOWED);
         return ttl.map(terms::withTtl).orElse(terms);
     }
 
     /** Returns whether this is a partial write that keeps some of the existing content. */
-    boolean changesPart() {
+    boolean isPartial() {
         return appends || offset > 0;
     }
 
@@ -125,8 +125,8 @@ record UploadOptions(
         try {
             Ttl ttl = Ttl.parse(text);
             if (ttl.duration().toSeconds() <= Integer.MAX_VALUE) return Optional.of(ttl);
-        } catch (IllegalArgumentException unreadable) {
-            throw new HttpException(400, String.valueOf(unreadable.getMessage()));
+        } catch (IllegalArgumentException malformed) {
+            throw new HttpException(400, String.valueOf(malformed.getMessage()));
         }
         throw new HttpException(400, "ttl must be at most 68 years, got \"" + text + "\"; omit it to keep the file indefinitely");
     }
@@ -143,7 +143,7 @@ record UploadOptions(
         try {
             long offset = Long.parseLong(text);
             if (offset >= 0 && offset <= MAX_OFFSET) return OptionalLong.of(offset);
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             // Rejected below, like a negative value.
         }
         throw new HttpException(400, "offset must be a number of bytes from 0 to " + MAX_OFFSET + ", got \"" + text + "\"");
@@ -154,7 +154,7 @@ record UploadOptions(
             int mebibytes = text.isEmpty() ? 0 : Integer.parseInt(text);
             if (mebibytes == 0) return defaultBytes;
             if (mebibytes > 0) return Math.min(mebibytes, MAX_CHUNK_MEBIBYTES) * MEBIBYTE;
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             // Rejected below, like a negative value.
         }
         throw new HttpException(400, "maxMB must be a chunk size in MiB, got \"" + text + "\"");
@@ -166,7 +166,7 @@ record UploadOptions(
         try {
             int mode = Integer.parseInt(text, 8);
             if (mode >= 0 && mode <= MAX_MODE) return Optional.of(mode);
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException notANumber) {
             // Rejected below, like an out-of-range value.
         }
         throw new HttpException(400, "mode must be an octal number from 0 to 777, got \"" + text + "\"");

@@ -43,11 +43,11 @@ final class UploadRequests {
     private static final String CONTENT_MD5 = "Content-MD5";
 
     private final FileWrites writes;
-    private final int usualChunkBytes;
+    private final int defaultChunkBytes;
 
-    UploadRequests(FileWrites writes, int usualChunkBytes) {
+    UploadRequests(FileWrites writes, int defaultChunkBytes) {
         this.writes = writes;
-        this.usualChunkBytes = usualChunkBytes;
+        this.defaultChunkBytes = defaultChunkBytes;
     }
 
     /** The per-file result reported in the response. */
@@ -62,10 +62,10 @@ final class UploadRequests {
         if (target.path().isRoot()) throw new HttpException(400, "missing file name after the slash; nothing was stored");
         requireWholeFile(request);
         RequestParameters.UPLOAD.require(request);
-        UploadOptions options = UploadOptions.of(request, usualChunkBytes);
+        UploadOptions options = UploadOptions.of(request, defaultChunkBytes);
         EntryPath path = writes.isDirectory(target) ? target.child(target.path().name()) : target.path();
         Written written = writes.write(
-                request, path, fileIn(request), request.contentLength(), UploadMetadata.ofBody(request), options,
+                request, path, putBody(request), request.contentLength(), UploadMetadata.ofBody(request), options,
                 Check.NONE);
         return created(request, List.of(receipt(path.name(), written, options)));
     }
@@ -76,7 +76,7 @@ final class UploadRequests {
      * @throws HttpException 400 if it is a form, as sent by {@code curl -X PUT -F}; a file that has the form media type
      *     but does not start like a form is accepted
      */
-    private static InputStream fileIn(Request request) throws IOException {
+    private static InputStream putBody(Request request) throws IOException {
         InputStream body = new BodyInputStream(request.body());
         String type = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("");
         if (!type.regionMatches(true, 0, UploadFormat.FORM, 0, UploadFormat.FORM.length())) return body;
@@ -97,12 +97,12 @@ final class UploadRequests {
 
     Response post(Request request) throws IOException {
         RequestPath target = RequestPath.of(request);
-        UploadOptions options = UploadOptions.of(request, usualChunkBytes);
+        UploadOptions options = UploadOptions.of(request, defaultChunkBytes);
         String type = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("");
         if (type.isEmpty() && target.isDirectory() && request.contentLength() == 0) {
             RequestParameters.DIRECTORY.require(request);
             Precondition conditions = RequestConditions.of(request, target.path());
-            String name = writes.makeDirectory(target.path(), options, StoredHeaders.tags(request), conditions).getName();
+            String name = writes.createDirectory(target.path(), options, StoredHeaders.tags(request), conditions).getName();
             return JsonResponses.of(request, 201, new JsonObject().put("name", name));
         }
         if (!Boundary.isForm(type)) {
@@ -137,16 +137,16 @@ final class UploadRequests {
         try {
             while (next.isPresent()) {
                 EntryPath path = target.child(next.get().fileName().orElseThrow());
-                if (!stored.add(path) && !options.changesPart()) {
+                if (!stored.add(path) && !options.isPartial()) {
                     throw new HttpException(400, "the form contains two files named " + path.name() + "; give each file a unique name");
                 }
                 receipts.add(store(request, path, parts, next.get(), options, Check.NONE));
                 next = nextFile(parts);
             }
-        } catch (HttpException refused) {
-            if (receipts.isEmpty()) throw refused;
+        } catch (HttpException rejected) {
+            if (receipts.isEmpty()) throw rejected;
             String names = receipts.stream().map(Receipt::name).collect(Collectors.joining(", "));
-            throw new HttpException(refused.status(), "only some files in the form were stored (" + names + "); the next one failed: " + refused.reason());
+            throw new HttpException(rejected.status(), "only some files in the form were stored (" + names + "); the next one failed: " + rejected.reason());
         }
         return receipts;
     }
@@ -169,7 +169,7 @@ final class UploadRequests {
     }
 
     private static Receipt receipt(String name, Written written, UploadOptions options) {
-        long bytes = options.changesPart() ? EntryContent.size(written.entry()) : written.content().bytes();
+        long bytes = options.isPartial() ? EntryContent.size(written.entry()) : written.content().bytes();
         return new Receipt(name, bytes, written.content().md5());
     }
 

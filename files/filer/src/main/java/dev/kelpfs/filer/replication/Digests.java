@@ -24,16 +24,16 @@ public final class Digests {
         void accept(DirectoryDigest digest) throws IOException;
     }
 
-    private final Namespace names;
+    private final Namespace namespace;
 
-    public Digests(Namespace names) {
-        this.names = names;
+    public Digests(Namespace namespace) {
+        this.namespace = namespace;
     }
 
     /** Emits the digests of a directory and all its descendants, depth first in byte order of the names. */
     public void of(EntryPath directory, Receiver receiver) throws NamespaceException, IOException {
         receiver.accept(digest(directory));
-        names.walk(directory, new TreeVisitor() {
+        namespace.walk(directory, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws IOException {
                 if (path.equals(StateStream.EVENT_FILES)) return false;
@@ -53,7 +53,7 @@ public final class Digests {
         CodedOutputStream out = CodedOutputStream.newInstance(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
         out.useDeterministicSerialization();
         boolean hasEventFiles = directory.equals(StateStream.EVENT_FILES.parent());
-        names.list(directory, NameRange.ALL, entry -> {
+        namespace.list(directory, NameRange.ALL, entry -> {
             // Event files are not replicated.
             if (hasEventFiles && entry.getName().equals(StateStream.EVENT_FILES.name())) return true;
             entries[0]++;

@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
  */
 record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
     private static final Logger LOG = LoggerFactory.getLogger(OtherFilers.class);
-    private static final int SECONDS_FOR_ANSWER = 2;
+    private static final int RPC_TIMEOUT_SECONDS = 2;
 
     /** Returns the registered filers, or an empty list if no master responds. */
     List<ServerAddress> list() {
         ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(group).build();
         try {
-            return masters.ask("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
+            return masters.callLeader("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
                     .map(node -> ServerAddress.parse(node.getAddress())).toList();
         } catch (KelpException noMaster) {
             LOG.debug("failed to list filers on the masters", noMaster);
@@ -40,15 +40,15 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
      * are none.
      */
     Optional<String> conflict(int signature) {
-        return list().stream().filter(filer -> hasOtherNames(filer, signature)).findFirst()
+        return list().stream().filter(filer -> hasDifferentStore(filer, signature)).findFirst()
                 .map(filer -> "filer " + filer + " in this cluster has a separate metadata store, so neither filer would see the other's" + " files. Start all filers with the same -filerGroup to replicate between them, or give" + " this one a unique -filerGroup to run it standalone");
     }
 
-    private boolean hasOtherNames(ServerAddress filer, int signature) {
+    private boolean hasDifferentStore(ServerAddress filer, int signature) {
         try {
-            return SeaweedFilerGrpc.newBlockingStub(channels.to(filer)).withDeadlineAfter(SECONDS_FOR_ANSWER, TimeUnit.SECONDS)
+            return SeaweedFilerGrpc.newBlockingStub(channels.to(filer)).withDeadlineAfter(RPC_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()).getSignature() != signature;
-        } catch (StatusRuntimeException away) {
+        } catch (StatusRuntimeException unreachable) {
             // The masters also list filers that have just died, such as this one before its restart.
             return false;
         }

@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerFollower.class);
-    private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final Duration SAVE_POSITION = Duration.ofSeconds(1);
-    private static final long CONFIGURATION_SECONDS = 5;
-    private static final Duration MOST_SILENT = Duration.ofMinutes(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(1);
+    private static final long CONFIGURATION_TIMEOUT_SECONDS = 5;
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
     private static final long NEVER = -1;
 
     private final ServerAddress address;
@@ -55,8 +55,8 @@ final class PeerFollower implements AutoCloseable {
     /** Time at which the last message was received or applied. */
     private volatile long messageNanos;
     private volatile String problem = "not connected yet";
-    private volatile boolean isRefused;
-    private volatile boolean isLetIn;
+    private volatile boolean isRejected;
+    private volatile boolean isAccepted;
     /** Whether this filer had followed the peer before the current stream. */
     private boolean isKnown;
 
@@ -70,7 +70,7 @@ final class PeerFollower implements AutoCloseable {
     }
 
     private static ReceivedStates received(Replication.Parts parts) {
-        return new ReceivedStates(parts.names(), parts.others(), Executors::newVirtualThreadPerTaskExecutor);
+        return new ReceivedStates(parts.namespace(), parts.knownFilers(), Executors::newVirtualThreadPerTaskExecutor);
     }
 
     void start() {
@@ -85,7 +85,7 @@ final class PeerFollower implements AutoCloseable {
                     problem = failure;
                     LOG.warn("cannot replicate from filer {}; retrying every second: {}", address, problem);
                 }
-                parts.ticker().sleep(RETRY);
+                parts.ticker().sleep(RETRY_INTERVAL);
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
@@ -100,12 +100,12 @@ final class PeerFollower implements AutoCloseable {
     private String tryFollow() {
         try {
             return calls.call(() -> follow(false));
-        } catch (PeerRejectedException old) {
-            isRefused = true;
-            isLetIn = false;
-            return String.valueOf(old.getMessage());
-        } catch (StatusRuntimeException refused) {
-            return GrpcStatusText.of(refused.getStatus());
+        } catch (PeerRejectedException rejection) {
+            isRejected = true;
+            isAccepted = false;
+            return String.valueOf(rejection.getMessage());
+        } catch (StatusRuntimeException rpcFailure) {
+            return GrpcStatusText.of(rpcFailure.getStatus());
         } catch (Exception failed) {
             return String.valueOf(failed.getMessage());
         }
@@ -114,14 +114,14 @@ final class PeerFollower implements AutoCloseable {
     /** Copies the peer's current state and blocks until it has been applied. */
     void copy() throws IOException {
         Context.CancellableContext copying = calls.withCancellation();
-        Thread watch = Thread.ofVirtual().start(() -> cancelWhenSilent(copying));
+        Thread watch = Thread.ofVirtual().start(() -> cancelWhenIdle(copying));
         try {
             String failure = copying.call(() -> follow(true));
             if (!failure.isEmpty()) throw new IOException(failure);
         } catch (IOException failed) {
             throw failed;
-        } catch (StatusRuntimeException refused) {
-            throw new IOException(GrpcStatusText.of(refused.getStatus()), refused);
+        } catch (StatusRuntimeException rpcFailure) {
+            throw new IOException(GrpcStatusText.of(rpcFailure.getStatus()), rpcFailure);
         } catch (Exception failed) {
             throw new IOException(failed.getMessage(), failed);
         } finally {
@@ -131,10 +131,10 @@ final class PeerFollower implements AutoCloseable {
     }
 
     /** Cancels the copy if the stream goes idle. Messages arrive regularly no matter how much there is to copy. */
-    private void cancelWhenSilent(Context.CancellableContext copying) {
+    private void cancelWhenIdle(Context.CancellableContext copying) {
         try {
-            while (parts.ticker().since(messageNanos).compareTo(MOST_SILENT) < 0) parts.ticker().sleep(RETRY);
-            copying.cancel(new IOException("no message received for " + MOST_SILENT.toSeconds() + " s"));
+            while (parts.ticker().since(messageNanos).compareTo(IDLE_TIMEOUT) < 0) parts.ticker().sleep(RETRY_INTERVAL);
+            copying.cancel(new IOException("no message received for " + IDLE_TIMEOUT.toSeconds() + " s"));
         } catch (InterruptedException copied) {
             Thread.currentThread().interrupt();
         }
@@ -148,7 +148,7 @@ final class PeerFollower implements AutoCloseable {
      */
     private String follow(boolean once) throws NamespaceException, IOException {
         ManagedChannel channel = parts.channels().to(address);
-        int found = SeaweedFilerGrpc.newBlockingStub(channel).withDeadlineAfter(CONFIGURATION_SECONDS, TimeUnit.SECONDS)
+        int found = SeaweedFilerGrpc.newBlockingStub(channel).withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()).getSignature();
         if (found == parts.log().signature()) {
             return "its metadata store is a copy of this filer's; move one of the two aside, and that filer will" + " resync all metadata";
@@ -156,9 +156,9 @@ final class PeerFollower implements AutoCloseable {
         signature = found;
         parts.log().recordVersions();
         try {
-            parts.others().add(found, address.toString());
-        } catch (PeerRejectedException old) {
-            return "rejected by this filer: " + old.getMessage();
+            parts.knownFilers().add(found, address.toString());
+        } catch (PeerRejectedException rejection) {
+            return "rejected by this filer: " + rejection.getMessage();
         }
         saved = position(parts.store(), signature);
         isKnown = saved.nanos() != 0;
@@ -175,12 +175,12 @@ final class PeerFollower implements AutoCloseable {
                 if (once && (message.getComplete() || message.getCaughtUp())) return "";
             }
             return "stream closed by the peer";
-        } catch (StatusRuntimeException refused) {
-            return switch (refused.getStatus().getCode()) {
+        } catch (StatusRuntimeException rpcFailure) {
+            return switch (rpcFailure.getStatus().getCode()) {
                 case UNIMPLEMENTED -> "it is a SeaweedFS filer; only Kelp filers can replicate from each other";
                 case FAILED_PRECONDITION -> throw new PeerRejectedException(
-                        "filer " + address + " rejected this filer: " + refused.getStatus().getDescription());
-                default -> throw refused;
+                        "filer " + address + " rejected this filer: " + rpcFailure.getStatus().getDescription());
+                default -> throw rpcFailure;
             };
         }
     }
@@ -189,8 +189,8 @@ final class PeerFollower implements AutoCloseable {
         if (!problem.isEmpty()) {
             LOG.info("replicating from filer {}", address);
             problem = "";
-            isRefused = false;
-            isLetIn = isKnown;
+            isRejected = false;
+            isAccepted = isKnown;
         }
         messageNanos = parts.ticker().nanos();
         long position = states.apply(message);
@@ -200,14 +200,14 @@ final class PeerFollower implements AutoCloseable {
             wasComplete |= message.getComplete() || markTicks != 0;
             completeNanos = message.getComplete() ? messageNanos : markTicks;
             markTicks = messageNanos;
-            parts.others().confirm(signature, new LogPosition(message.getAppliedNs(), message.getAppliedStart()));
+            parts.knownFilers().confirm(signature, new LogPosition(message.getAppliedNs(), message.getAppliedStart()));
         }
         if (position != 0) save(new LogPosition(position, message.getStart()));
     }
 
     private void save(LogPosition position) throws IOException {
         boolean isFirst = position.start() != saved.start() || saved.nanos() == 0;
-        if (!position.isBehind(saved) || (!isFirst && parts.ticker().since(savedNanos).compareTo(SAVE_POSITION) < 0)) return;
+        if (!position.supersedes(saved) || (!isFirst && parts.ticker().since(savedNanos).compareTo(CHECKPOINT_INTERVAL) < 0)) return;
         StoreTransaction change = parts.log().begin();
         change.putValue(positionKey(signature), position.encode());
         parts.log().commit(change);
@@ -229,13 +229,13 @@ final class PeerFollower implements AutoCloseable {
      * Returns whether a previously followed peer still accepts this filer. A new peer cannot tell whether this filer
      * was offline for too long.
      */
-    boolean isLetIn() {
-        return isLetIn;
+    boolean isAccepted() {
+        return isAccepted;
     }
 
     /** Returns whether the peer has evicted this filer for being offline too long. */
-    boolean isRefused() {
-        return isRefused;
+    boolean isRejected() {
+        return isRejected;
     }
 
     FollowedFiler status() {

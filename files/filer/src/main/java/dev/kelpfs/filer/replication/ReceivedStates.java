@@ -29,10 +29,10 @@ import java.util.function.Supplier;
  * flight. If the contents remain, so does the directory, and it is restored on the other filers. Not thread-safe.
  */
 final class ReceivedStates {
-    private static final int FEW = 8;
+    private static final int MIN_PARALLEL_FILES = 8;
 
-    private final Namespace names;
-    private final KnownFilers others;
+    private final Namespace namespace;
+    private final KnownFilers knownFilers;
     private final Supplier<ExecutorService> threads;
     private final List<PathState> deletedDirectories = new ArrayList<>();
     private final LongAdder applied = new LongAdder();
@@ -45,9 +45,9 @@ final class ReceivedStates {
      *
      * @param threads supplies a new executor for each batch of files applied in parallel; it is closed afterwards
      */
-    ReceivedStates(Namespace names, KnownFilers others, Supplier<ExecutorService> threads) {
-        this.names = names;
-        this.others = others;
+    ReceivedStates(Namespace namespace, KnownFilers knownFilers, Supplier<ExecutorService> threads) {
+        this.namespace = namespace;
+        this.knownFilers = knownFilers;
         this.threads = threads;
     }
 
@@ -62,11 +62,11 @@ final class ReceivedStates {
      * @return the position up to which everything has been applied, or 0 if unknown
      */
     long apply(PathStates message) throws NamespaceException, IOException {
-        others.applying().lock();
+        knownFilers.applying().lock();
         try {
             return applyAll(message);
         } finally {
-            others.applying().unlock();
+            knownFilers.applying().unlock();
         }
     }
 
@@ -78,12 +78,12 @@ final class ReceivedStates {
             if (isFile) {
                 files.add(state);
             } else {
-                applyTogether(files);
+                applyInParallel(files);
                 files.clear();
                 applyOrDefer(state);
             }
         }
-        applyTogether(files);
+        applyInParallel(files);
         if (!message.getComplete() && !message.getPassedMark()) return deletedDirectories.isEmpty() ? message.getPositionNs() : 0;
         settle(message.getComplete() ? deletedDirectories : deletedDirectories.subList(0, deletedBeforeMark));
         long settledNanos = deletedDirectories.isEmpty() ? message.getPositionNs() : markNanos;
@@ -96,15 +96,15 @@ final class ReceivedStates {
      * Applies files in parallel. They are independent, and an external database commits many concurrent changes as fast
      * as one.
      */
-    private void applyTogether(List<PathState> files) throws NamespaceException, IOException {
-        if (files.size() < FEW) {
+    private void applyInParallel(List<PathState> files) throws NamespaceException, IOException {
+        if (files.size() < MIN_PARALLEL_FILES) {
             for (PathState file : files) applyOrDefer(file);
             return;
         }
-        try (ExecutorService together = threads.get()) {
+        try (ExecutorService executor = threads.get()) {
             List<Callable<PathState.Outcome>> changes = new ArrayList<>();
             for (PathState file : files) changes.add(() -> apply(file));
-            List<Future<PathState.Outcome>> outcomes = together.invokeAll(changes);
+            List<Future<PathState.Outcome>> outcomes = executor.invokeAll(changes);
             for (int i = 0; i < files.size(); i++) {
                 if (outcomes.get(i).get() == PathState.Outcome.HAS_CONTENTS) deletedDirectories.add(files.get(i));
             }
@@ -124,13 +124,13 @@ final class ReceivedStates {
         // Bottom-up, because a directory can be empty only after its subdirectories are gone.
         directories.sort(Comparator.comparing(PathState::path).reversed());
         for (PathState directory : directories) {
-            if (apply(directory) == PathState.Outcome.HAS_CONTENTS) names.restore(directory.path(), directory.version());
+            if (apply(directory) == PathState.Outcome.HAS_CONTENTS) namespace.restore(directory.path(), directory.version());
         }
         directories.clear();
     }
 
     private PathState.Outcome apply(PathState state) throws NamespaceException, IOException {
-        PathState.Outcome outcome = names.apply(state);
+        PathState.Outcome outcome = namespace.apply(state);
         if (outcome == PathState.Outcome.APPLIED) applied.increment();
         return outcome;
     }

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
-    private static final Duration LOOK_FOR_FILERS = Duration.ofSeconds(1);
-    private static final Duration LOOK_FOR_CONFLICTS = Duration.ofSeconds(10);
+    private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CONFLICT_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     /**
      * The dependencies of replication.
@@ -41,7 +41,7 @@ public final class Replication implements AutoCloseable {
      * @param knownFilers tracks the known filers
      * @param channels channels to other filers; owned by the caller and closed after this object
      */
-    public record Parts(Namespace names, ChangeLog log, EntryStore store, KnownFilers others, RpcChannels channels, Ticker ticker) {}
+    public record Parts(Namespace namespace, ChangeLog log, EntryStore store, KnownFilers knownFilers, RpcChannels channels, Ticker ticker) {}
 
     private final Parts parts;
     private final OtherFilers filers;
@@ -76,7 +76,7 @@ public final class Replication implements AutoCloseable {
         if (group.isEmpty()) {
             Optional<String> conflict = filers.conflict(parts.log().signature());
             if (conflict.isPresent()) throw new IOException(conflict.get());
-            for (KnownFiler known : parts.others().list()) {
+            for (KnownFiler known : parts.knownFilers().list()) {
                 LOG.warn("data of deleted files is not being reclaimed: without -filerGroup, this filer cannot tell" + " whether filer {} still needs it; if that filer is permanently gone, run cluster.filers" + " -forget={} in weed shell",
                         known.getAddress(), Integer.toHexString(known.getSignature()));
             }
@@ -85,23 +85,23 @@ public final class Replication implements AutoCloseable {
         Set<String> addresses = new LinkedHashSet<>();
         filers.list().forEach(peer -> addresses.add(peer.toString()));
         // The masters may not be reachable yet.
-        parts.others().list().stream().map(KnownFiler::getAddress).filter(address -> !address.isEmpty()).forEach(addresses::add);
-        Optional<PeerRejectedException> refusal = Optional.empty();
-        boolean isLetIn = false;
+        parts.knownFilers().list().stream().map(KnownFiler::getAddress).filter(address -> !address.isEmpty()).forEach(addresses::add);
+        Optional<PeerRejectedException> rejection = Optional.empty();
+        boolean isAccepted = false;
         for (String address : addresses) {
             try (PeerFollower follower = new PeerFollower(ServerAddress.parse(address), parts)) {
                 LOG.info("catching up from filer {} before serving requests", address);
                 follower.copy();
                 LOG.info("applied {} changes from filer {}", follower.status().getApplied(), address);
-                isLetIn |= follower.isLetIn();
-            } catch (PeerRejectedException old) {
-                refusal = Optional.of(old);
+                isAccepted |= follower.isAccepted();
+            } catch (PeerRejectedException rejected) {
+                rejection = Optional.of(rejected);
             } catch (IOException failed) {
                 LOG.warn("serving without the latest changes from filer {};" + " they will be applied once replication resumes: {}",
                         address, failed.getMessage());
             }
         }
-        if (refusal.isPresent() && !isLetIn) throw refusal.get();
+        if (rejection.isPresent() && !isAccepted) throw rejection.get();
     }
 
     /**
@@ -113,8 +113,8 @@ public final class Replication implements AutoCloseable {
      */
     public Optional<Status> forget(String filer) throws IOException {
         boolean isForgotten = false;
-        for (KnownFiler known : parts.others().list()) {
-            if (!isNamed(known, filer)) continue;
+        for (KnownFiler known : parts.knownFilers().list()) {
+            if (!matches(known, filer)) continue;
             PeerFollower follower = peers.get(known.getAddress());
             if (follower != null && follower.status().getSignature() == known.getSignature()) {
                 if (follower.status().getProblem().isEmpty()) {
@@ -123,7 +123,7 @@ public final class Replication implements AutoCloseable {
                 peers.remove(known.getAddress());
                 follower.close();
             }
-            parts.others().forget(known.getSignature());
+            parts.knownFilers().forget(known.getSignature());
             isForgotten = true;
         }
         return isForgotten ? Optional.empty() : Optional.of(Status.NOT_FOUND.withDescription("unknown filer " + filer));
@@ -132,7 +132,7 @@ public final class Replication implements AutoCloseable {
     /**
      * Returns whether the string identifies the filer. Filer lists show addresses both with and without the gRPC port.
      */
-    private static boolean isNamed(KnownFiler known, String filer) {
+    private static boolean matches(KnownFiler known, String filer) {
         if (filer.equals(Integer.toHexString(known.getSignature()))) return true;
         if (known.getAddress().isEmpty()) return false;
         ServerAddress address = ServerAddress.parse(known.getAddress());
@@ -147,16 +147,16 @@ public final class Replication implements AutoCloseable {
     public void start(ServerAddress self) {
         task = Optional.of(group.isEmpty()
                 ? new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-conflicts").factory(),
-                        parts.ticker(), LOOK_FOR_CONFLICTS, this::reportConflicts).start()
+                        parts.ticker(), CONFLICT_CHECK_INTERVAL, this::reportConflicts).start()
                 : new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-replication").factory(),
-                        parts.ticker(), LOOK_FOR_FILERS, () -> followOthers(self)).startAtOnce());
+                        parts.ticker(), DISCOVERY_INTERVAL, () -> followOthers(self)).startImmediately());
     }
 
     private void followOthers(ServerAddress self) {
         for (ServerAddress peer : filers.list()) {
             if (!peer.isSameServer(self)) peers.computeIfAbsent(peer.toString(), added -> follow(peer));
         }
-        parts.log().refuseChanges(refusal());
+        parts.log().rejectChanges(rejection());
     }
 
     /**
@@ -173,10 +173,10 @@ public final class Replication implements AutoCloseable {
      * Returns why writes must be rejected, or an empty string if they are allowed. After the other filers evict this
      * one, they would never receive its changes.
      */
-    private String refusal() {
+    private String rejection() {
         // Do not require an active stream: applying a peer's first changes fails as long as writes are rejected.
-        if (peers.values().stream().anyMatch(PeerFollower::isLetIn)) return "";
-        return peers.values().stream().filter(PeerFollower::isRefused).map(peer -> peer.status().getProblem()).findFirst().orElse("");
+        if (peers.values().stream().anyMatch(PeerFollower::isAccepted)) return "";
+        return peers.values().stream().filter(PeerFollower::isRejected).map(peer -> peer.status().getProblem()).findFirst().orElse("");
     }
 
     private PeerFollower follow(ServerAddress peer) {
@@ -192,7 +192,7 @@ public final class Replication implements AutoCloseable {
             status.addFollowed(peer.status());
             followed.add(peer.status().getSignature());
         }
-        for (KnownFiler known : parts.others().list()) {
+        for (KnownFiler known : parts.knownFilers().list()) {
             if (followed.contains(known.getSignature())) continue;
             String store = Integer.toHexString(known.getSignature());
             status.addFollowed(FollowedFiler.newBuilder()

@@ -47,41 +47,41 @@ public final class StateStream {
     }
 
     static final EntryPath EVENT_FILES = EntryPath.parse("/topics/.system/log");
-    private static final int EVENTS_IN_PAGE = 256;
-    private static final int TRIES = 100;
+    private static final int EVENTS_PER_PAGE = 256;
+    private static final int MAX_ATTEMPTS = 100;
     private static final int PAGE_BYTES = 1 << 20;
-    private static final Duration IDLE = Duration.ofSeconds(1);
-    private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(20);
-    private static final Duration STILL_ARRIVING = Duration.ofMinutes(1);
-    private static final Duration RENAMING = Duration.ofMillis(20);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(20);
+    private static final Duration IN_FLIGHT_GRACE_PERIOD = Duration.ofMinutes(1);
+    private static final Duration RENAME_POLL_INTERVAL = Duration.ofMillis(20);
 
     /**
      * The sources of the stream.
      *
      * @param knownFilers the registry to which the requesting filer is added
      */
-    public record Source(Namespace names, ChangeLog log, EntryStore store, KnownFilers others, Ticker ticker) {}
+    public record Source(Namespace namespace, ChangeLog log, EntryStore store, KnownFilers knownFilers, Ticker ticker) {}
 
     private final ChangeLog log;
-    private final Namespace names;
+    private final Namespace namespace;
     private final EntryStore store;
-    private final KnownFilers others;
+    private final KnownFilers knownFilers;
     private final Ticker ticker;
     private final FollowRequest request;
     private final Sender sender;
-    private final LaggedPosition quiet;
+    private final LaggedPosition idlePosition;
     private long position;
     /**
      * After this time, the peer is known to have the changes that originated there. Initially {@code Long.MAX_VALUE}.
      */
     private long sinceKnown = Long.MAX_VALUE;
     /** Start time of the stream, by the ticker. */
-    private final long begunTicks;
+    private final long startTicks;
     /**
      * The log position at the start of the stream. {@code Long.MAX_VALUE} until the contents of renamed directories
      * have their events.
      */
-    private long begunNanos;
+    private long startPositionNanos;
     /**
      * The position at which everything up to the latest mark has been sent. {@code Long.MAX_VALUE} while there is no
      * mark.
@@ -91,14 +91,14 @@ public final class StateStream {
 
     public StateStream(Source source, FollowRequest request, Sender sender) {
         this.log = source.log;
-        this.names = source.names;
+        this.namespace = source.namespace;
         this.store = source.store;
-        this.others = source.others;
+        this.knownFilers = source.knownFilers;
         this.ticker = source.ticker;
-        this.quiet = new LaggedPosition(log, ticker, CLOCKS_DIFFER);
+        this.idlePosition = new LaggedPosition(log, ticker, MAX_CLOCK_SKEW);
         this.request = request;
         this.sender = sender;
-        this.begunTicks = ticker.nanos();
+        this.startTicks = ticker.nanos();
     }
 
     /**
@@ -113,12 +113,12 @@ public final class StateStream {
         if (position != 0 && position < log.droppedUntilNanos()) {
             throw new PeerRejectedException("it was offline longer than the change log retention");
         }
-        others.add(request.getSignature(), "");
+        knownFilers.add(request.getSignature(), "");
         // Filers running an earlier release do not indicate that their position predates a power loss.
         if (position > log.settledNanos()) position = log.openedNanos();
         if (position == 0) position = copy();
         mark();
-        begunNanos = log.settledMovesNanos();
+        startPositionNanos = log.settledMovesNanos();
         while (!isOver.getAsBoolean()) {
             awaitEvents(sendPage());
         }
@@ -141,8 +141,8 @@ public final class StateStream {
     private void awaitEvents(boolean wasComplete) throws IOException {
         long begin = ticker.nanos();
         try {
-            while (!log.isAnyAfter(position) && wasComplete == isComplete() && ticker.since(begin).compareTo(IDLE) < 0) {
-                log.awaitAfter(position, wasComplete ? IDLE : RENAMING);
+            while (!log.isAnyAfter(position) && wasComplete == isComplete() && ticker.since(begin).compareTo(IDLE_INTERVAL) < 0) {
+                log.awaitAfter(position, wasComplete ? IDLE_INTERVAL : RENAME_POLL_INTERVAL);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -158,7 +158,7 @@ public final class StateStream {
     private long copy() throws NamespaceException, IOException {
         long begin = log.settledNanos();
         Page page = new Page(0);
-        names.walk(EntryPath.ROOT, new TreeVisitor() {
+        namespace.walk(EntryPath.ROOT, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws IOException {
                 if (path.equals(EVENT_FILES)) return false;
@@ -181,7 +181,7 @@ public final class StateStream {
                 if (!state.hasEntry() && state.hasVersion()) page.add(state);
             }
             // Flush even if empty, because the peer times out on an idle stream.
-            if (++events[0] % EVENTS_IN_PAGE == 0) page.flush();
+            if (++events[0] % EVENTS_PER_PAGE == 0) page.flush();
             return true;
         });
         page.send(LogPosition.BEGINNING);
@@ -208,7 +208,7 @@ public final class StateStream {
         log.read(position, event -> {
             position = event.getTsNs();
             if (!isKnown(event)) EventPaths.of(event).forEach(path -> changed.put(path, event.getEventNotification()));
-            return ++events[0] < EVENTS_IN_PAGE;
+            return ++events[0] < EVENTS_PER_PAGE;
         });
         List<PathState> states = new ArrayList<>();
         List<PathState> losses = new ArrayList<>();
@@ -221,15 +221,15 @@ public final class StateStream {
         boolean isComplete = isComplete();
         // Advance the position so that a long-idle filer does not appear to have been offline. Lag the current time,
         // because the clock may be behind after a restart.
-        if (isComplete) position = Math.max(position, quiet.nanos());
+        if (isComplete) position = Math.max(position, idlePosition.nanos());
         boolean hasPassedMark = isComplete || position >= markNanos;
         Page page = new Page(position);
         for (PathState state : states) page.add(state);
         for (PathState state : losses) page.add(state);
-        page.states.setCaughtUp(position >= begunNanos).setComplete(isComplete).setPassedMark(hasPassedMark);
+        page.states.setCaughtUp(position >= startPositionNanos).setComplete(isComplete).setPassedMark(hasPassedMark);
         page.send(isComplete ? applied : hasPassedMark ? appliedAtMark : LogPosition.BEGINNING);
         if (hasPassedMark || markNanos == Long.MAX_VALUE) mark();
-        if (begunNanos == Long.MAX_VALUE) begunNanos = log.settledMovesNanos();
+        if (startPositionNanos == Long.MAX_VALUE) startPositionNanos = log.settledMovesNanos();
         return isComplete;
     }
 
@@ -248,11 +248,11 @@ public final class StateStream {
                 PathState state = state(each.getKey(), each.getValue());
                 EventNotification change = each.getValue();
                 List<FileChunk> data = (change.hasNewEntry() ? change.getNewEntry() : change.getOldEntry()).getChunksList();
-                List<FileChunk> here = state.getEntry().getChunksList();
-                boolean hasData = here.equals(data) || here.containsAll(data);
+                List<FileChunk> currentChunks = state.getEntry().getChunksList();
+                boolean hasData = currentChunks.equals(data) || currentChunks.containsAll(data);
                 (hasData && state.hasEntry() ? states : losses).add(state);
                 Set<EntryPath> places = new LinkedHashSet<>();
-                if (!state.hasEntry()) log.moves().placeOf(each.getKey()).ifPresent(places::add);
+                if (!state.hasEntry()) log.moves().currentPathOf(each.getKey()).ifPresent(places::add);
                 for (String path : hasData ? Set.<String>of() : log.renamedData().pathsOf(data)) {
                     if (!path.equals(RenamedData.MORE)) places.add(EntryPath.parse(path));
                 }
@@ -267,20 +267,20 @@ public final class StateStream {
      * filer may still be applying some of them when the stream starts.
      */
     private boolean isKnown(SubscribeMetadataResponse event) {
-        if (sinceKnown == Long.MAX_VALUE && ticker.since(begunTicks).compareTo(STILL_ARRIVING) >= 0) sinceKnown = log.settledNanos();
+        if (sinceKnown == Long.MAX_VALUE && ticker.since(startTicks).compareTo(IN_FLIGHT_GRACE_PERIOD) >= 0) sinceKnown = log.settledNanos();
         return event.getTsNs() > sinceKnown && event.getEventNotification().getSignaturesList().contains(request.getSignature());
     }
 
     private PathState state(EntryPath path, EventNotification change) throws IOException {
         EntryVersion version;
         Optional<Entry> entry;
-        int tries = 0;
+        int attempts = 0;
         // Read a consistent pair: a newer entry sent with this version could diverge permanently from other filers if a
         // local power loss undid its change.
         do {
             version = log.version(path);
-            entry = names.find(path);
-        } while (++tries < TRIES && !log.version(path).equals(version));
+            entry = namespace.find(path);
+        } while (++attempts < MAX_ATTEMPTS && !log.version(path).equals(version));
         PathState.Builder state = PathState.newBuilder().setPath(path.toString())
                 .addAllSignatures(change.getSignaturesList()).setIsFromOtherCluster(change.getIsFromOtherCluster());
         if (!version.equals(EntryVersion.NONE)) state.setVersion(version.toWire());
@@ -311,7 +311,7 @@ public final class StateStream {
         }
 
         void sendIfFull() throws IOException {
-            if (states.getStatesCount() >= EVENTS_IN_PAGE) flush();
+            if (states.getStatesCount() >= EVENTS_PER_PAGE) flush();
         }
 
         /** Sends the buffered states. The position is sent only with the final part. */

@@ -21,8 +21,8 @@ record AccessTime(Instant time) {
      * @param nanos the client-reported time since the epoch; 0 and future times mean now
      */
     static AccessTime of(long nanos, Instant now) {
-        Instant said = Instant.ofEpochSecond(0, nanos);
-        return new AccessTime(nanos <= 0 || said.isAfter(now) ? now : said);
+        Instant reported = Instant.ofEpochSecond(0, nanos);
+        return new AccessTime(nanos <= 0 || reported.isAfter(now) ? now : reported);
     }
 
     long nanos() {
@@ -30,13 +30,13 @@ record AccessTime(Instant time) {
     }
 
     /** Returns the entry with this access time, or the unchanged entry if the stored time is recent enough. */
-    Entry in(Entry entry) {
-        FuseAttributes known = entry.getAttributes();
-        Instant last = Instant.ofEpochSecond(known.getAtime(), known.getAtimeNs());
-        boolean isBeforeChange = !last.isAfter(Instant.ofEpochSecond(known.getMtime(), known.getMtimeNs()))
-                || !last.isAfter(Instant.ofEpochSecond(known.getCtime(), known.getCtimeNs()));
+    Entry applyTo(Entry entry) {
+        FuseAttributes attributes = entry.getAttributes();
+        Instant last = Instant.ofEpochSecond(attributes.getAtime(), attributes.getAtimeNs());
+        boolean isBeforeChange = !last.isAfter(Instant.ofEpochSecond(attributes.getMtime(), attributes.getMtimeNs()))
+                || !last.isAfter(Instant.ofEpochSecond(attributes.getCtime(), attributes.getCtimeNs()));
         if (!time.isAfter(last) || (!isBeforeChange && Duration.between(last, time).compareTo(INTERVAL) < 0)) return entry;
         return entry.toBuilder()
-                .setAttributes(known.toBuilder().setAtime(time.getEpochSecond()).setAtimeNs(time.getNano())).build();
+                .setAttributes(attributes.toBuilder().setAtime(time.getEpochSecond()).setAtimeNs(time.getNano())).build();
     }
 }

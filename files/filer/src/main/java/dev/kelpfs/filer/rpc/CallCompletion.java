@@ -28,14 +28,14 @@ final class CallCompletion {
 
     /** Runs the work and sends its result. */
     static <T> void respond(StreamObserver<T> out, Callable<T> work) {
-        T answer;
+        T response;
         try {
-            answer = work.call();
+            response = work.call();
         } catch (Exception failed) {
             out.onError(code(failed).asException(status(failed)));
             return;
         }
-        out.onNext(answer);
+        out.onNext(response);
         out.onCompleted();
     }
 
@@ -75,7 +75,7 @@ final class CallCompletion {
             case EntryPathException invalid when invalid.isTooLong() -> ErrorCode.NAME_TOO_LONG;
             case LogTruncatedException _ -> ErrorCode.LOG_TRUNCATED;
             case KelpException cluster -> switch (cluster.reason()) {
-                case NO_ROOM -> ErrorCode.NO_SPACE;
+                case NO_SPACE -> ErrorCode.NO_SPACE;
                 case UNAVAILABLE -> ErrorCode.CLUSTER_UNAVAILABLE;
                 case OTHER -> ErrorCode.OTHER;
             };
@@ -96,15 +96,15 @@ final class CallCompletion {
     static Status status(Exception failed) {
         return switch (failed) {
             case StatusException chosen -> chosen.getStatus();
-            case NamespaceException refused when refused.reason() == NamespaceException.Reason.PRECONDITION_FAILED ->
-                    Status.FAILED_PRECONDITION.withDescription(refused.getMessage());
-            case NamespaceException refused -> Status.UNKNOWN.withDescription(refused.getMessage());
-            case EntryPathException noPath -> Status.INVALID_ARGUMENT.withDescription(noPath.getMessage());
-            case KelpException masters when masters.getCause() instanceof StatusRuntimeException said
-                    && said.getStatus().getCode() == Status.Code.INVALID_ARGUMENT -> said.getStatus();
+            case NamespaceException rejected when rejected.reason() == NamespaceException.Reason.PRECONDITION_FAILED ->
+                    Status.FAILED_PRECONDITION.withDescription(rejected.getMessage());
+            case NamespaceException rejected -> Status.UNKNOWN.withDescription(rejected.getMessage());
+            case EntryPathException invalidPath -> Status.INVALID_ARGUMENT.withDescription(invalidPath.getMessage());
+            case KelpException masters when masters.getCause() instanceof StatusRuntimeException rpcFailure
+                    && rpcFailure.getStatus().getCode() == Status.Code.INVALID_ARGUMENT -> rpcFailure.getStatus();
             case KelpException masters -> Status.UNKNOWN.withDescription(masters.getMessage());
-            case PeerRejectedException old -> Status.FAILED_PRECONDITION.withDescription(old.getMessage());
-            case InterruptedIOException over -> Status.CANCELLED.withDescription(over.getMessage());
+            case PeerRejectedException rejection -> Status.FAILED_PRECONDITION.withDescription(rejection.getMessage());
+            case InterruptedIOException interrupted -> Status.CANCELLED.withDescription(interrupted.getMessage());
             case IOException store -> {
                 LOG.error("gRPC call failed: {}", store.getMessage());
                 yield Status.UNKNOWN.withDescription(store.getMessage());
@@ -121,7 +121,7 @@ final class CallCompletion {
      *
      * @throws StatusException INVALID_ARGUMENT, naming the field, if it is missing
      */
-    static void require(boolean isThere, String part) throws StatusException {
-        if (!isThere) throw Status.INVALID_ARGUMENT.withDescription("request is missing the " + part).asException();
+    static void require(boolean isPresent, String part) throws StatusException {
+        if (!isPresent) throw Status.INVALID_ARGUMENT.withDescription("request is missing the " + part).asException();
     }
 }

@@ -43,14 +43,14 @@ final class ClusterCalls {
 
     private final KelpClient cluster;
     private final Supplier<PathRules> rules;
-    private final DefaultPlacement usual;
-    private final Namespace names;
+    private final DefaultPlacement defaults;
+    private final Namespace namespace;
 
-    ClusterCalls(KelpClient cluster, Namespace names, Supplier<PathRules> rules, DefaultPlacement usual) {
+    ClusterCalls(KelpClient cluster, Namespace namespace, Supplier<PathRules> rules, DefaultPlacement defaults) {
         this.cluster = cluster;
-        this.names = names;
+        this.namespace = namespace;
         this.rules = rules;
-        this.usual = usual;
+        this.defaults = defaults;
     }
 
     /** Assigns a file id for new data at a path. Master errors are returned in the response. */
@@ -58,38 +58,38 @@ final class ClusterCalls {
         try {
             AssignRequest wanted = wanted(request);
             AssignResponse place = assign(wanted);
-            boolean isParticular = !wanted.getDataCenter().isEmpty() || !wanted.getRack().isEmpty() || !wanted.getDataNode().isEmpty();
+            boolean hasPreference = !wanted.getDataCenter().isEmpty() || !wanted.getRack().isEmpty() || !wanted.getDataNode().isEmpty();
             // The requested placement is only a preference, so retry without it.
-            if (!place.getError().isEmpty() && isParticular) {
+            if (!place.getError().isEmpty() && hasPreference) {
                 place = assign(wanted.toBuilder().clearDataCenter().clearRack().clearDataNode().build());
             }
             if (!place.getError().isEmpty()) return failed(place.getError());
-            AssignVolumeResponse.Builder answer = AssignVolumeResponse.newBuilder()
+            AssignVolumeResponse.Builder response = AssignVolumeResponse.newBuilder()
                     .setFileId(place.getFid()).setCount((int) place.getCount()).setAuth(place.getAuth())
                     .setCollection(wanted.getCollection()).setReplication(wanted.getReplication())
                     .setLocation(location(place.getLocation()));
-            place.getReplicasList().forEach(replica -> answer.addReplicas(location(replica)));
-            return answer.build();
-        } catch (KelpException | NamespaceException | IllegalArgumentException refused) {
-            return failed(CallCompletion.inBand(refused));
+            place.getReplicasList().forEach(replica -> response.addReplicas(location(replica)));
+            return response.build();
+        } catch (KelpException | NamespaceException | IllegalArgumentException rejected) {
+            return failed(CallCompletion.inBand(rejected));
         }
     }
 
     private AssignRequest wanted(AssignVolumeRequest request) throws NamespaceException, IOException {
         Optional<EntryPath> path = file(request.getPath());
-        if (path.isPresent()) names.requireBucketName(path.get());
-        Optional<String> bucket = path.isPresent() ? names.bucketOf(path.get()) : Optional.empty();
+        if (path.isPresent()) namespace.requireBucketName(path.get());
+        Optional<String> bucket = path.isPresent() ? namespace.bucketOf(path.get()) : Optional.empty();
         PathConf rule = path.map(rules.get()::at).orElse(PathConf.getDefaultInstance());
-        if (rule.getReadOnly()) throw new NamespaceException(NamespaceException.Reason.READ_ONLY, rules.get().whatIsReadOnly(rule));
-        Ttl ttl = request.getTtlSec() != 0 || path.isEmpty() ? Ttl.covering(request.getTtlSec()) : names.dataTtl(path.get());
+        if (rule.getReadOnly()) throw new NamespaceException(NamespaceException.Reason.READ_ONLY, rules.get().describeReadOnly(rule));
+        Ttl ttl = request.getTtlSec() != 0 || path.isEmpty() ? Ttl.covering(request.getTtlSec()) : namespace.dataTtl(path.get());
         return AssignRequest.newBuilder()
                 .setCount(Math.max(1, request.getCount()))
-                .setCollection(usual.collection(request.getCollection(), rule, bucket))
-                .setReplication(first(request.getReplication(), rule.getReplication(), usual.replication()))
+                .setCollection(defaults.collection(request.getCollection(), rule, bucket))
+                .setReplication(first(request.getReplication(), rule.getReplication(), defaults.replication()))
                 .setTtl(ttl.toString())
-                .setDiskType(first(request.getDiskType(), rule.getDiskType(), usual.diskType()))
-                .setDataCenter(first(request.getDataCenter(), rule.getDataCenter(), usual.dataCenter()))
-                .setRack(first(request.getRack(), rule.getRack(), usual.rack()))
+                .setDiskType(first(request.getDiskType(), rule.getDiskType(), defaults.diskType()))
+                .setDataCenter(first(request.getDataCenter(), rule.getDataCenter(), defaults.dataCenter()))
+                .setRack(first(request.getRack(), rule.getRack(), defaults.rack()))
                 .setDataNode(first(request.getDataNode(), rule.getDataNode()))
                 .setWritableVolumeCount(rule.getVolumeGrowthCount())
                 .setExpectedDataSize(request.getExpectedDataSize())
@@ -108,7 +108,7 @@ final class ClusterCalls {
     }
 
     private AssignResponse assign(AssignRequest request) throws KelpException {
-        return cluster.ask("assign", master -> master.assign(request));
+        return cluster.callLeader("assign", master -> master.assign(request));
     }
 
     private static AssignVolumeResponse failed(String reason) {
@@ -116,7 +116,7 @@ final class ClusterCalls {
     }
 
     LookupVolumeResponse lookup(LookupVolumeRequest request) throws StatusException, KelpException {
-        LookupVolumeResponse.Builder answer = LookupVolumeResponse.newBuilder();
+        LookupVolumeResponse.Builder response = LookupVolumeResponse.newBuilder();
         for (String text : request.getVolumeIdsList()) {
             VolumeId volume = volume(text);
             List<Location> servers = cluster.locate(volume);
@@ -125,15 +125,15 @@ final class ClusterCalls {
             servers.forEach(server -> locations.addLocations(dev.kelpfs.wire.filer.Location.newBuilder()
                     .setUrl(server.url()).setPublicUrl(server.publicUrl())
                     .setGrpcPort(server.grpcPort()).setDataCenter(server.dataCenter())));
-            answer.putLocationsMap(text, locations.build());
+            response.putLocationsMap(text, locations.build());
         }
-        return answer.build();
+        return response.build();
     }
 
     private static VolumeId volume(String text) throws StatusException {
         try {
             return VolumeId.parse(text);
-        } catch (IllegalArgumentException noNumber) {
+        } catch (IllegalArgumentException notANumber) {
             throw Status.UNKNOWN.withDescription("invalid volume id " + text).asException();
         }
     }
@@ -143,10 +143,10 @@ final class ClusterCalls {
                 .setIncludeNormalVolumes(request.getIncludeNormalVolumes())
                 .setIncludeEcVolumes(request.getIncludeEcVolumes())
                 .build();
-        CollectionListResponse.Builder answer = CollectionListResponse.newBuilder();
-        cluster.ask("collection listing", master -> master.collectionList(wanted)).getCollectionsList()
-                .forEach(collection -> answer.addCollections(Collection.newBuilder().setName(collection.getName())));
-        return answer.build();
+        CollectionListResponse.Builder response = CollectionListResponse.newBuilder();
+        cluster.callLeader("collection listing", master -> master.collectionList(wanted)).getCollectionsList()
+                .forEach(collection -> response.addCollections(Collection.newBuilder().setName(collection.getName())));
+        return response.build();
     }
 
     /**
@@ -155,18 +155,18 @@ final class ClusterCalls {
      * @throws NamespaceException if it contains locked objects of a bucket
      */
     DeleteCollectionResponse deleteCollection(DeleteCollectionRequest request) throws NamespaceException, IOException {
-        if (!request.getCollection().isEmpty()) names.requireDeletable(request.getCollection());
+        if (!request.getCollection().isEmpty()) namespace.requireDeletable(request.getCollection());
         CollectionDeleteRequest wanted = CollectionDeleteRequest.newBuilder().setName(request.getCollection()).build();
-        cluster.ask("deletion of collection " + request.getCollection(), master -> master.collectionDelete(wanted));
+        cluster.callLeader("deletion of collection " + request.getCollection(), master -> master.collectionDelete(wanted));
         return DeleteCollectionResponse.getDefaultInstance();
     }
 
     StatisticsResponse statistics(StatisticsRequest request) throws KelpException {
         var wanted = dev.kelpfs.wire.master.StatisticsRequest.newBuilder()
-                .setReplication(first(request.getReplication(), usual.replication()))
+                .setReplication(first(request.getReplication(), defaults.replication()))
                 .setCollection(request.getCollection()).setTtl(request.getTtl()).setDiskType(request.getDiskType())
                 .build();
-        var all = cluster.ask("statistics", master -> master.statistics(wanted));
+        var all = cluster.callLeader("statistics", master -> master.statistics(wanted));
         return StatisticsResponse.newBuilder()
                 .setTotalSize(all.getTotalSize()).setUsedSize(all.getUsedSize()).setFileCount(all.getFileCount())
                 .setLogicalTotalSize(all.getLogicalTotalSize()).setLogicalUsedSize(all.getLogicalUsedSize())

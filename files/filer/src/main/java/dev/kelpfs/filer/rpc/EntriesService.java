@@ -3,8 +3,8 @@ package dev.kelpfs.filer.rpc;
 import static dev.kelpfs.filer.rpc.CallCompletion.require;
 
 import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.chunks.WriteTerms;
-import dev.kelpfs.chunks.WriteTerms.Place;
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
@@ -56,8 +56,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     private static final String WRITER_KEY = "Kelp-Writer";
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
-    private final Namespace names;
-    private final ManifestWriter folding;
+    private final Namespace namespace;
+    private final ManifestWriter manifestWriter;
     private final FileWriter files;
     private final EntryCalls entries;
     private final ClusterCalls cluster;
@@ -69,15 +69,15 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     public EntriesService(FilerService.Parts parts, FileWriter files) {
         this.files = files;
-        this.entries = new EntryCalls(parts.names(), parts.log(), parts.folding(), parts.clock());
-        this.cluster = new ClusterCalls(parts.client(), parts.names(), parts.rules(), parts.placement());
+        this.entries = new EntryCalls(parts.namespace(), parts.log(), parts.manifestWriter(), parts.clock());
+        this.cluster = new ClusterCalls(parts.client(), parts.namespace(), parts.rules(), parts.placement());
         this.rules = parts.rules();
         this.threads = parts.threads();
-        this.names = parts.names();
-        this.folding = parts.folding();
+        this.namespace = parts.namespace();
+        this.manifestWriter = parts.manifestWriter();
         this.conditions = new WriteConditions(parts.clock());
         this.clock = parts.clock();
-        this.modifications = new Modifications(parts.names(), parts.folding(), files);
+        this.modifications = new Modifications(parts.namespace(), parts.manifestWriter(), files);
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     @Override
     public StreamObserver<TransactionRequest> transact(StreamObserver<TransactionResponse> out) {
-        return EntryTransaction.open(names, folding, out, threads);
+        return EntryTransaction.open(namespace, manifestWriter, out, threads);
     }
 
     @Override
@@ -121,22 +121,22 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         require(!create.getEntry().getName().isEmpty(), "entry name");
         EntryPath path = EntryCalls.path(create.getDirectory(), create.getEntry().getName());
         WriteOptions options = WriteOptions.DEFAULT
-                .with(request.getNeedsDirectory() ? Parents.REQUIRED : Parents.MADE_UNLESS_FILE)
+                .with(request.getNeedsDirectory() ? Parents.REQUIRED : Parents.CREATED_UNLESS_FILE)
                 .from(new Origin(create.getSignaturesList(), create.getIsFromOtherCluster()))
                 .onlyIf(conditions.of(create.getCondition()));
         if (create.getOExcl()) options = options.onlyIf(Precondition.ABSENT);
         try {
-            Written written = names.create(path, timed(create.getEntry()), options);
-            folding.written(path, written.entry());
+            Written written = namespace.create(path, withTimestamps(create.getEntry()), options);
+            manifestWriter.written(path, written.entry());
             return EntryOutcome.newBuilder().setEntry(withoutData(written.entry())).build();
-        } catch (NamespaceException refused) {
-            EntryOutcome.Builder outcome = refusal(refused);
-            names.find(path).ifPresent(known -> outcome.setEntry(withoutData(known)));
+        } catch (NamespaceException rejected) {
+            EntryOutcome.Builder outcome = rejection(rejected);
+            namespace.find(path).ifPresent(known -> outcome.setEntry(withoutData(known)));
             return outcome.build();
         }
     }
 
-    private Entry timed(Entry sent) {
+    private Entry withTimestamps(Entry sent) {
         FuseAttributes attributes = sent.getAttributes();
         if (attributes.getMtime() != 0 && attributes.getCrtime() != 0) return sent;
         Instant now = clock.instant();
@@ -154,11 +154,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         EntryPath from = EntryPath.parse(request.getFrom());
         EntryPath to = EntryPath.parse(request.getTo());
         try {
-            names.rename(from, to, new RenameOptions(request.getReplaces(), false, Precondition.NONE,
+            namespace.rename(from, to, new RenameOptions(request.getReplaces(), false, Precondition.NONE,
                     new Origin(request.getSignaturesList(), false)));
             return EntryOutcome.getDefaultInstance();
-        } catch (NamespaceException refused) {
-            return refusal(refused).build();
+        } catch (NamespaceException rejected) {
+            return rejection(rejected).build();
         }
     }
 
@@ -169,12 +169,12 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
             if (request.getPiece().getContent().isEmpty()) return write(path, request);
             require(request.getPiece().getContent().size() <= MAX_PIECE_BYTES, "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
             // Checked before anything is stored, and again when the chunk is added.
-            Entry file = writable(names.find(path), path, request);
+            Entry file = writable(namespace.find(path), path, request);
             Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
             return files.write(path, request.getPiece().getContent(), terms(request.getPiece(), ttl),
                     stored -> write(path, request.toBuilder().addChunks(stored).build()).toBuilder().setStored(stored).build());
-        } catch (NamespaceException refused) {
-            return refusal(refused).build();
+        } catch (NamespaceException rejected) {
+            return rejection(rejected).build();
         }
     }
 
@@ -182,18 +182,18 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
      * Returns the parameters for storing a piece as one chunk. It is not compressed, since a volume server would have
      * to inflate all of it for every range read.
      */
-    static WriteTerms terms(ContentPiece piece, Ttl ttl) {
-        return WriteTerms.of(WriteTerms.NOT_COMPRESSED, piece.getContent().size()).at(piece.getOffset())
+    static WriteSpec terms(ContentPiece piece, Ttl ttl) {
+        return WriteSpec.of(WriteSpec.NOT_COMPRESSED, piece.getContent().size()).at(piece.getOffset())
                 .modified(piece.getModifiedTsNs()).withTtl(ttl).withSync(piece.getSynced() ? Optional.of(true) : Optional.empty())
                 .placed(new Place("", piece.getReplication(), "", "", "", ""));
     }
 
     private EntryOutcome write(EntryPath path, ContentWrite request) throws NamespaceException, IOException {
-        WriteOptions usual = WriteOptions.DEFAULT.withoutParents();
-        WriteOptions options = request.getLast() ? usual.complete() : usual;
-        Written written = names.edit(
+        WriteOptions defaults = WriteOptions.DEFAULT.withoutParents();
+        WriteOptions options = request.getLast() ? defaults.complete() : defaults;
+        Written written = namespace.edit(
                 path, current -> written(writable(current, path, request), request), request.getDurable() ? options.durably() : options);
-        folding.written(path, written.entry());
+        manifestWriter.written(path, written.entry());
         return EntryOutcome.getDefaultInstance();
     }
 
@@ -214,17 +214,17 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     private Entry written(Entry file, ContentWrite request) {
         Instant now = clock.instant();
-        Entry.Builder longer = ContentAttributes.remove(file.toBuilder()).addAllChunks(request.getChunksList())
+        Entry.Builder extended = ContentAttributes.remove(file.toBuilder()).addAllChunks(request.getChunksList())
                 .setAttributes(file.getAttributes().toBuilder().clearMd5()
                         .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano())
                         .setCtime(now.getEpochSecond()).setCtimeNs(now.getNano()));
-        if (request.getLast()) longer.removeExtended(WRITER_KEY);
-        return longer.build();
+        if (request.getLast()) extended.removeExtended(WRITER_KEY);
+        return extended.build();
     }
 
-    private static EntryOutcome.Builder refusal(NamespaceException refused) {
-        EntryRefusal kind = refused.reason() == Reason.PRECONDITION_FAILED
-                ? EntryRefusal.ENTRY_HAS_OTHER_WRITER : EntryTransaction.kind(refused);
-        return EntryOutcome.newBuilder().setRefusal(kind).setReason(String.valueOf(refused.getMessage()));
+    private static EntryOutcome.Builder rejection(NamespaceException rejected) {
+        EntryRefusal kind = rejected.reason() == Reason.PRECONDITION_FAILED
+                ? EntryRefusal.ENTRY_HAS_OTHER_WRITER : EntryTransaction.kind(rejected);
+        return EntryOutcome.newBuilder().setRefusal(kind).setReason(String.valueOf(rejected.getMessage()));
     }
 }

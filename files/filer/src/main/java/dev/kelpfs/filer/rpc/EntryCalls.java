@@ -44,15 +44,15 @@ import java.util.Map;
  * timestamp is read before the entry, so the call's own event is later. Source: docs/protocol/filer.md, Single entries.
  */
 final class EntryCalls {
-    private final Namespace names;
+    private final Namespace namespace;
     private final ChangeLog log;
-    private final ManifestWriter folding;
+    private final ManifestWriter manifestWriter;
     private final WriteConditions conditions;
     private final InstantSource clock;
 
-    EntryCalls(Namespace names, ChangeLog log, ManifestWriter folding, InstantSource clock) {
-        this.folding = folding;
-        this.names = names;
+    EntryCalls(Namespace namespace, ChangeLog log, ManifestWriter manifestWriter, InstantSource clock) {
+        this.manifestWriter = manifestWriter;
+        this.namespace = namespace;
         this.log = log;
         this.conditions = new WriteConditions(clock);
         this.clock = clock;
@@ -61,7 +61,7 @@ final class EntryCalls {
     LookupDirectoryEntryResponse lookup(LookupDirectoryEntryRequest request) throws StatusException, NamespaceException, IOException {
         EntryPath path = path(request.getDirectory(), request.getName());
         long fence = log.latestNanos();
-        Entry entry = ImpliedDirectory.hide(names.find(path)).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
+        Entry entry = ImpliedDirectory.hide(namespace.find(path)).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         return LookupDirectoryEntryResponse.newBuilder()
                 .setEntry(ChunkIds.withText(entry)).setLogTsNs(fence).setLogSignature(log.signature()).build();
     }
@@ -71,42 +71,42 @@ final class EntryCalls {
      *
      * @param baseOptions the writer's default options
      */
-    CreateEntryResponse create(CreateEntryRequest request, WriteOptions how) throws StatusException, NamespaceException, IOException {
+    CreateEntryResponse create(CreateEntryRequest request, WriteOptions baseOptions) throws StatusException, NamespaceException, IOException {
         require(request.hasEntry(), "entry");
         require(!request.getEntry().getName().isEmpty(), "entry name");
         long fence = log.latestNanos();
-        CreateEntryResponse.Builder answer = CreateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
+        CreateEntryResponse.Builder response = CreateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
         try {
             EntryPath path = path(request.getDirectory(), request.getEntry().getName());
-            WriteOptions options = how
+            WriteOptions options = baseOptions
                     .from(new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
                     .onlyIf(conditions.of(request.getCondition()));
             if (request.getOExcl()) options = options.onlyIf(Precondition.ABSENT);
             if (request.getSkipCheckParentDirectory()) options = options.with(Parents.IMPLIED);
-            Written written = names.create(path, request.getEntry(), options);
-            folding.written(path, written.entry());
-            written.event().ifPresent(answer::setMetadataEvent);
-            return answer.build();
-        } catch (NamespaceException refused) {
-            return respond(answer, refused);
-        } catch (EntryPathException noPath) {
-            if (!noPath.isTooLong()) throw noPath;
-            return answer.setError(noPath.getMessage()).setErrorCode(FilerError.ENTRY_NAME_TOO_LONG).build();
+            Written written = namespace.create(path, request.getEntry(), options);
+            manifestWriter.written(path, written.entry());
+            written.event().ifPresent(response::setMetadataEvent);
+            return response.build();
+        } catch (NamespaceException rejected) {
+            return respond(response, rejected);
+        } catch (EntryPathException invalidPath) {
+            if (!invalidPath.isTooLong()) throw invalidPath;
+            return response.setError(invalidPath.getMessage()).setErrorCode(FilerError.ENTRY_NAME_TOO_LONG).build();
         }
     }
 
     /** Returns the errors that clients expect in the response body, and rethrows the rest. */
-    private static CreateEntryResponse respond(CreateEntryResponse.Builder answer, NamespaceException refused) throws NamespaceException {
-        FilerError code = switch (refused.reason()) {
+    private static CreateEntryResponse respond(CreateEntryResponse.Builder response, NamespaceException rejected) throws NamespaceException {
+        FilerError code = switch (rejected.reason()) {
             case ALREADY_EXISTS -> FilerError.ENTRY_ALREADY_EXISTS;
             case IS_DIRECTORY -> FilerError.EXISTING_IS_DIRECTORY;
             case IS_FILE -> FilerError.EXISTING_IS_FILE;
             case PRECONDITION_FAILED -> FilerError.PRECONDITION_FAILED;
             case NAME_TOO_LONG -> FilerError.ENTRY_NAME_TOO_LONG;
             case INVALID -> FilerError.OK;
-            case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, BUSY -> throw refused;
+            case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, BUSY -> throw rejected;
         };
-        return answer.setError(CallCompletion.inBand(refused)).setErrorCode(code).build();
+        return response.setError(CallCompletion.inBand(rejected)).setErrorCode(code).build();
     }
 
     UpdateEntryResponse update(UpdateEntryRequest request) throws StatusException, NamespaceException, IOException {
@@ -114,14 +114,14 @@ final class EntryCalls {
         require(!request.getEntry().getName().isEmpty(), "entry name");
         EntryPath path = path(request.getDirectory(), request.getEntry().getName());
         long fence = log.latestNanos();
-        Written written = names.edit(path, current -> request.getEntry(), WriteOptions.DEFAULT
+        Written written = namespace.edit(path, current -> request.getEntry(), WriteOptions.DEFAULT
                 .from(new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
                 .onlyIf(exists(path).and(extendedIs(request.getExpectedExtendedMap())).and(conditions.of(request.getCondition())))
                 .withoutParents());
-        folding.written(path, written.entry());
-        UpdateEntryResponse.Builder answer = UpdateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
-        written.event().ifPresent(answer::setMetadataEvent);
-        return answer.build();
+        manifestWriter.written(path, written.entry());
+        UpdateEntryResponse.Builder response = UpdateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
+        written.event().ifPresent(response::setMetadataEvent);
+        return response.build();
     }
 
     private static Precondition exists(EntryPath path) {
@@ -139,12 +139,12 @@ final class EntryCalls {
         EntryPath path = path(request.getDirectory(), request.getName());
         AccessTime read = AccessTime.of(request.getClientAtimeNs(), clock.instant());
         try {
-            Written written = names.edit(path, current -> read.in(current.orElseThrow()),
+            Written written = namespace.edit(path, current -> read.applyTo(current.orElseThrow()),
                     WriteOptions.DEFAULT.onlyIf(exists(path)).withoutParents());
             if (written.event().isEmpty()) return TouchAccessTimeResponse.getDefaultInstance();
             return TouchAccessTimeResponse.newBuilder().setUpdated(true).setPersistedAtimeNs(read.nanos()).build();
-        } catch (NamespaceException refused) {
-            if (refused.reason() != Reason.NOT_FOUND && refused.reason() != Reason.WRITE_ONCE) throw refused;
+        } catch (NamespaceException rejected) {
+            if (rejected.reason() != Reason.NOT_FOUND && rejected.reason() != Reason.WRITE_ONCE) throw rejected;
             return TouchAccessTimeResponse.getDefaultInstance();
         }
     }
@@ -164,7 +164,7 @@ final class EntryCalls {
     AppendToEntryResponse append(AppendToEntryRequest request) throws StatusException, NamespaceException, IOException {
         require(!request.getEntryName().isEmpty(), "entry_name");
         EntryPath path = path(request.getDirectory(), request.getEntryName());
-        folding.written(path, names.append(path, request.getChunksList(), WriteOptions.DEFAULT).entry());
+        manifestWriter.written(path, namespace.append(path, request.getChunksList(), WriteOptions.DEFAULT).entry());
         return AppendToEntryResponse.getDefaultInstance();
     }
 
@@ -183,19 +183,19 @@ final class EntryCalls {
                 },
                 request.getIsRecursive(), request.getIsDeleteData(),
                 new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()));
-        DeleteEntryResponse.Builder answer = DeleteEntryResponse.newBuilder();
+        DeleteEntryResponse.Builder response = DeleteEntryResponse.newBuilder();
         try {
-            names.delete(path, options).ifPresent(answer::setMetadataEvent);
-        } catch (NamespaceException refused) {
-            if (!isNewer[0]) answer.setError(CallCompletion.inBand(refused));
+            namespace.delete(path, options).ifPresent(response::setMetadataEvent);
+        } catch (NamespaceException rejected) {
+            if (!isNewer[0]) response.setError(CallCompletion.inBand(rejected));
         }
-        return answer.build();
+        return response.build();
     }
 
     AtomicRenameEntryResponse rename(AtomicRenameEntryRequest request) throws StatusException, NamespaceException, IOException {
         require(!request.getOldName().isEmpty(), "old_name");
         require(!request.getNewName().isEmpty(), "new_name");
-        names.rename(
+        namespace.rename(
                 path(request.getOldDirectory(), request.getOldName()), path(request.getNewDirectory(), request.getNewName()),
                 new Origin(request.getSignaturesList(), false));
         return AtomicRenameEntryResponse.getDefaultInstance();

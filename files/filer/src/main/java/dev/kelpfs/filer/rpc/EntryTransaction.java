@@ -31,29 +31,29 @@ import java.util.concurrent.TimeoutException;
  * long. Source: docs/protocol/filer.md, Gateway transactions.
  */
 final class EntryTransaction {
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Namespace names;
-    private final ManifestWriter folding;
+    private final Namespace namespace;
+    private final ManifestWriter manifestWriter;
     private final ResponseStream<TransactionResponse> out;
     private final QueuedRequests<TransactionRequest> requests;
     private final List<Written> written = new ArrayList<>();
-    private Origin origin = Origin.HERE;
+    private Origin origin = Origin.LOCAL;
     private int attempt;
 
     private record Written(EntryPath path, Entry entry) {}
 
-    private EntryTransaction(Namespace names, ManifestWriter folding, StreamObserver<TransactionResponse> responses) {
-        this.names = names;
-        this.folding = folding;
+    private EntryTransaction(Namespace namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses) {
+        this.namespace = namespace;
+        this.manifestWriter = manifestWriter;
         this.out = new ResponseStream<>(responses);
         this.requests = new QueuedRequests<>(responses);
     }
 
     static StreamObserver<TransactionRequest> open(
-            Namespace names, ManifestWriter folding, StreamObserver<TransactionResponse> responses, Executor threads) {
-        EntryTransaction transaction = new EntryTransaction(names, folding, responses);
-        threads.execute(() -> CallCompletion.stream(transaction.out, same -> transaction.run()));
+            Namespace namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses, Executor threads) {
+        EntryTransaction transaction = new EntryTransaction(namespace, manifestWriter, responses);
+        threads.execute(() -> CallCompletion.stream(transaction.out, unused -> transaction.run()));
         return transaction.requests;
     }
 
@@ -64,11 +64,11 @@ final class EntryTransaction {
         List<EntryPath> paths = first.getBegin().getPathsList().stream().map(EntryPath::parse).toList();
         EntryOutcome outcome = EntryOutcome.getDefaultInstance();
         try {
-            if (first.getBegin().getEndsGovernance()) names.changeObjects(paths, this::step);
-            else names.change(paths, this::step);
-            written.forEach(each -> folding.written(each.path, each.entry));
-        } catch (NamespaceException refused) {
-            outcome = EntryOutcome.newBuilder().setRefusal(kind(refused)).setReason(String.valueOf(refused.getMessage())).build();
+            if (first.getBegin().getEndsGovernance()) namespace.changeObjects(paths, this::step);
+            else namespace.change(paths, this::step);
+            written.forEach(each -> manifestWriter.written(each.path, each.entry));
+        } catch (NamespaceException rejected) {
+            outcome = EntryOutcome.newBuilder().setRefusal(kind(rejected)).setReason(String.valueOf(rejected.getMessage())).build();
         }
         out.send(TransactionResponse.newBuilder().setOutcome(outcome).build());
     }
@@ -119,15 +119,15 @@ final class EntryTransaction {
      */
     private TransactionRequest next() throws IOException {
         try {
-            return requests.next(MAX_SILENCE)
+            return requests.next(IDLE_TIMEOUT)
                     .orElseThrow(() -> new InterruptedIOException("client disconnected without committing; nothing was changed"));
-        } catch (TimeoutException silent) {
-            throw new InterruptedIOException(silent.getMessage() + "; nothing was changed");
+        } catch (TimeoutException timeout) {
+            throw new InterruptedIOException(timeout.getMessage() + "; nothing was changed");
         }
     }
 
-    static EntryRefusal kind(NamespaceException refused) {
-        return switch (refused.reason()) {
+    static EntryRefusal kind(NamespaceException rejected) {
+        return switch (rejected.reason()) {
             case NOT_FOUND -> EntryRefusal.ENTRY_NOT_FOUND;
             case ALREADY_EXISTS -> EntryRefusal.ENTRY_EXISTS;
             case IS_FILE -> EntryRefusal.ENTRY_IS_FILE;

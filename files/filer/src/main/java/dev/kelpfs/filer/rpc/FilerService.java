@@ -107,9 +107,9 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
      * @param isStopping returns true when event streams must end
      */
     public record Parts(
-            EntryStore store, ChangeLog log, Namespace names, ManifestWriter folding, NamedLocks locks, KelpClient client,
+            EntryStore store, ChangeLog log, Namespace namespace, ManifestWriter manifestWriter, NamedLocks locks, KelpClient client,
             Supplier<PathRules> rules, RemoteFiles remote,
-            DefaultPlacement placement, long listLimit, GetFilerConfigurationResponse about, Supplier<String> self,
+            DefaultPlacement placement, long listLimit, GetFilerConfigurationResponse configuration, Supplier<String> self,
             InstantSource clock, Ticker ticker, Executor threads, BooleanSupplier isStopping) {}
 
     private final EntryCalls entries;
@@ -121,26 +121,26 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     private final LockCalls locks;
     private final MountRegistry mounts;
     private final KelpClient client;
-    private final GetFilerConfigurationResponse about;
+    private final GetFilerConfigurationResponse configuration;
     private final InstantSource clock;
     private final Executor threads;
-    private final Namespace names;
+    private final Namespace namespace;
     private final RemoteFiles remote;
 
     private FilerService(Parts parts) {
-        this.entries = new EntryCalls(parts.names, parts.log, parts.folding, parts.clock);
-        this.listings = new ListingCalls(parts.names, parts.log, parts.listLimit);
-        this.transactions = new TransactionCalls(parts.names, parts.clock);
-        this.cluster = new ClusterCalls(parts.client, parts.names, parts.rules, parts.placement);
+        this.entries = new EntryCalls(parts.namespace, parts.log, parts.manifestWriter, parts.clock);
+        this.listings = new ListingCalls(parts.namespace, parts.log, parts.listLimit);
+        this.transactions = new TransactionCalls(parts.namespace, parts.clock);
+        this.cluster = new ClusterCalls(parts.client, parts.namespace, parts.rules, parts.placement);
         this.subscriptions = new SubscriptionCalls(parts.log, parts.ticker, parts.self, parts.isStopping);
         this.values = new KeyValueCalls(parts.store, parts.log);
         this.locks = new LockCalls(parts.locks, new FileLocks(parts.ticker));
         this.mounts = new MountRegistry(parts.ticker);
         this.client = parts.client;
-        this.about = parts.about.toBuilder().setSignature(parts.log.signature()).build();
+        this.configuration = parts.configuration.toBuilder().setSignature(parts.log.signature()).build();
         this.clock = parts.clock;
         this.threads = parts.threads;
-        this.names = parts.names;
+        this.namespace = parts.namespace;
         this.remote = parts.remote;
     }
 
@@ -249,7 +249,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
 
     @Override
     public void getFilerConfiguration(GetFilerConfigurationRequest request, StreamObserver<GetFilerConfigurationResponse> out) {
-        CallCompletion.respond(out, () -> about);
+        CallCompletion.respond(out, () -> configuration);
     }
 
     @Override
@@ -328,8 +328,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
             CacheRemoteObjectToLocalClusterRequest request, StreamObserver<CacheRemoteObjectToLocalClusterResponse> out) {
         CallCompletion.respond(out, () -> {
             EntryPath path = EntryCalls.path(request.getDirectory(), request.getName());
-            Entry entry = names.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-            return CacheRemoteObjectToLocalClusterResponse.newBuilder().setEntry(ChunkIds.withText(remote.keep(path, entry))).build();
+            Entry entry = namespace.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
+            return CacheRemoteObjectToLocalClusterResponse.newBuilder().setEntry(ChunkIds.withText(remote.ensureLocal(path, entry))).build();
         });
     }
 
@@ -340,13 +340,13 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
 
     /** Forwards the ping to the leader, which pings only servers in the cluster. */
     private PingResponse ping(PingRequest request) throws KelpException {
-        PingResponse.Builder answer = PingResponse.newBuilder().setStartTimeNs(nanos());
+        PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
         if (!request.getTarget().isEmpty()) {
-            var transferred = dev.kelpfs.wire.master.PingRequest.newBuilder()
+            var forwarded = dev.kelpfs.wire.master.PingRequest.newBuilder()
                     .setTarget(request.getTarget()).setTargetType(request.getTargetType()).build();
-            answer.setRemoteTimeNs(client.ask("ping", master -> master.ping(transferred)).getRemoteTimeNs());
+            response.setRemoteTimeNs(client.callLeader("ping", master -> master.ping(forwarded)).getRemoteTimeNs());
         }
-        return answer.setStopTimeNs(nanos()).build();
+        return response.setStopTimeNs(nanos()).build();
     }
 
     private long nanos() {

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** A key-value store for clients. Source: docs/protocol/filer.md, Key-value pairs. */
 final class KeyValueCalls {
     /** Prefix of the filer's internal keys in the same store. */
-    private static final ByteString OWN_KEYS = ByteString.copyFromUtf8("kelp.");
+    private static final ByteString RESERVED_PREFIX = ByteString.copyFromUtf8("kelp.");
 
     private final EntryStore store;
     private final ChangeLog log;
@@ -30,19 +30,19 @@ final class KeyValueCalls {
 
     KvGetResponse get(KvGetRequest request) throws StatusException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
-        KvGetResponse.Builder answer = KvGetResponse.newBuilder();
+        KvGetResponse.Builder response = KvGetResponse.newBuilder();
         try {
-            store.value(request.getKey()).ifPresent(answer::setValue);
+            store.value(request.getKey()).ifPresent(response::setValue);
         } catch (IOException failed) {
-            answer.setError(CallCompletion.inBand(failed));
+            response.setError(CallCompletion.inBand(failed));
         }
-        return answer.build();
+        return response.build();
     }
 
     /** Stores a value. An empty value removes the key. */
     KvPutResponse put(KvPutRequest request) throws StatusException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
-        if (request.getKey().startsWith(OWN_KEYS)) {
+        if (request.getKey().startsWith(RESERVED_PREFIX)) {
             throw Status.INVALID_ARGUMENT.withDescription("keys starting with \"kelp.\" are reserved for the filer").asException();
         }
         StoreTransaction change = log.begin();
@@ -64,7 +64,7 @@ final class KeyValueCalls {
         Optional<ByteString> value = store.value(key);
         try {
             return value.isPresent() && Entry.parseFrom(value.get()).getHardLinkId().equals(key);
-        } catch (InvalidProtocolBufferException other) {
+        } catch (InvalidProtocolBufferException notAnEntry) {
             return false;
         }
     }

@@ -29,35 +29,35 @@ import java.util.Optional;
 /** Handles the calls that stream many entries, with flow control. Source: docs/protocol/filer.md, Listings. */
 final class ListingCalls {
     /** Maximum number of queued directories, at about 100 bytes each. Enough for a tree of a hundred million files. */
-    private static final int MAX_WAITING = 1_000_000;
+    private static final int MAX_QUEUED_DIRECTORIES = 1_000_000;
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final ChangeLog log;
-    private final long usualLimit;
+    private final long defaultLimit;
 
     /**
      * Creates the handler.
      *
      * @param defaultLimit the default listing limit
      */
-    ListingCalls(Namespace names, ChangeLog log, long usualLimit) {
-        this.names = names;
+    ListingCalls(Namespace namespace, ChangeLog log, long defaultLimit) {
+        this.namespace = namespace;
         this.log = log;
-        this.usualLimit = usualLimit;
+        this.defaultLimit = defaultLimit;
     }
 
     void list(ListEntriesRequest request, CallDetails call, ResponseStream<ListEntriesResponse> out) throws StatusException, IOException {
         EntryPath directory = EntryCalls.path(request.getDirectory(), "");
         NameRange range = new NameRange(request.getStartFromFileName(), request.getInclusiveStartFrom(), request.getPrefix());
-        long limit = request.getLimit() == 0 ? usualLimit : Integer.toUnsignedLong(request.getLimit());
+        long limit = request.getLimit() == 0 ? defaultLimit : Integer.toUnsignedLong(request.getLimit());
         long snapshot = request.getSnapshotTsNs() == 0 ? log.latestNanos() : request.getSnapshotTsNs();
         call.snapshot(snapshot);
         long[] sent = new long[1];
-        names.list(directory, range.expecting(limit), entry -> {
-            ListEntriesResponse.Builder answer = ListEntriesResponse.newBuilder()
+        namespace.list(directory, range.expecting(limit), entry -> {
+            ListEntriesResponse.Builder response = ListEntriesResponse.newBuilder()
                     .setEntry(request.getOmitChunks() ? entry.toBuilder().clearChunks().build() : ChunkIds.withText(entry));
-            if (sent[0]++ == 0) answer.setSnapshotTsNs(snapshot);
-            out.send(answer.build());
+            if (sent[0]++ == 0) response.setSnapshotTsNs(snapshot);
+            out.send(response.build());
             return sent[0] < limit;
         });
     }
@@ -70,24 +70,24 @@ final class ListingCalls {
             throws StatusException, NamespaceException, IOException {
         EntryPath top = EntryCalls.path(request.getDirectory(), "");
         List<EntryPath> excluded = request.getExcludedPrefixesList().stream().map(EntryPath::parse).toList();
-        Entry entry = names.find(top).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, top));
+        Entry entry = namespace.find(top).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, top));
         if (isBelowAny(top, excluded)) return;
         out.send(traversed(top, entry));
-        Deque<EntryPath> waiting = new ArrayDeque<>(List.of(top));
+        Deque<EntryPath> queue = new ArrayDeque<>(List.of(top));
         TreeVisitor level = new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry next) throws IOException {
                 if (isBelowAny(path, excluded)) return false;
                 out.send(traversed(path, next));
-                if (!EntryMode.isDirectory(next) || waiting.size() == MAX_WAITING) return true;
-                waiting.add(path);
+                if (!EntryMode.isDirectory(next) || queue.size() == MAX_QUEUED_DIRECTORIES) return true;
+                queue.add(path);
                 return false;
             }
 
             @Override
             public void leave(EntryPath path, Entry directory) {}
         };
-        while (!waiting.isEmpty()) names.walk(waiting.remove(), level);
+        while (!queue.isEmpty()) namespace.walk(queue.remove(), level);
     }
 
     private static boolean isBelowAny(EntryPath path, List<EntryPath> directories) {
@@ -109,13 +109,13 @@ final class ListingCalls {
         CallCompletion.require(!request.getNewName().isEmpty(), "new_name");
         EntryPath from = EntryCalls.path(request.getOldDirectory(), request.getOldName());
         EntryPath to = EntryCalls.path(request.getNewDirectory(), request.getNewName());
-        Optional<SubscribeMetadataResponse> event = names.rename(from, to, new Origin(request.getSignaturesList(), false));
+        Optional<SubscribeMetadataResponse> event = namespace.rename(from, to, new Origin(request.getSignaturesList(), false));
         if (event.isEmpty()) return;
         Moved moved = new Moved(from, to, event.get().getTsNs(), out);
         Entry entry = event.get().getEventNotification().getNewEntry();
         moved.enter(to, entry);
         if (!EntryMode.isDirectory(entry)) return;
-        names.walk(to, moved);
+        namespace.walk(to, moved);
         moved.leave(to, entry);
     }
 

@@ -4,7 +4,7 @@ import static dev.kelpfs.filer.rpc.CallCompletion.require;
 
 import dev.kelpfs.namespace.lock.FileLocks;
 import dev.kelpfs.namespace.lock.NamedLocks;
-import dev.kelpfs.namespace.lock.NamedLocks.RefusedException;
+import dev.kelpfs.namespace.lock.NamedLocks.LockRejectedException;
 import dev.kelpfs.wire.filer.FindLockOwnerRequest;
 import dev.kelpfs.wire.filer.FindLockOwnerResponse;
 import dev.kelpfs.wire.filer.Lock;
@@ -46,8 +46,8 @@ final class LockCalls {
                     request.getName(), Duration.ofSeconds(request.getSecondsToLock()), request.getOwner(), request.getRenewToken());
             return LockResponse.newBuilder()
                     .setRenewToken(grant.getRenewToken()).setLockOwner(grant.getOwner()).setGeneration(grant.getGeneration()).build();
-        } catch (RefusedException refused) {
-            return LockResponse.newBuilder().setError(refused.getMessage()).setLockOwner(refused.owner()).build();
+        } catch (LockRejectedException rejected) {
+            return LockResponse.newBuilder().setError(rejected.getMessage()).setLockOwner(rejected.owner()).build();
         }
     }
 
@@ -56,8 +56,8 @@ final class LockCalls {
         try {
             named.unlock(request.getName(), request.getRenewToken());
             return UnlockResponse.getDefaultInstance();
-        } catch (RefusedException refused) {
-            return UnlockResponse.newBuilder().setError(refused.getMessage()).build();
+        } catch (LockRejectedException rejected) {
+            return UnlockResponse.newBuilder().setError(rejected.getMessage()).build();
         }
     }
 
@@ -99,19 +99,19 @@ final class LockCalls {
     PosixLockResponse file(PosixLockRequest request) throws StatusException {
         PosixLockRange lock = request.getLock();
         String file = request.getKey();
-        PosixLockResponse.Builder answer = PosixLockResponse.newBuilder();
+        PosixLockResponse.Builder response = PosixLockResponse.newBuilder();
         switch (request.getOp()) {
             case TRY_LOCK -> {
                 switch (files.lock(file, lock)) {
-                    case FileLocks.Result.Granted _ -> answer.setGranted(true);
-                    case FileLocks.Result.Conflict(PosixLockRange with) -> answer.setHasConflict(true).setConflict(with);
-                    case FileLocks.Result.Later _ -> { }
+                    case FileLocks.Result.Granted _ -> response.setGranted(true);
+                    case FileLocks.Result.Conflict(PosixLockRange with) -> response.setHasConflict(true).setConflict(with);
+                    case FileLocks.Result.RetryLater _ -> { }
                 }
             }
             case UNLOCK -> files.unlock(file, lock);
             case GET_LK -> {
                 Optional<PosixLockRange> conflict = files.conflict(file, lock);
-                conflict.ifPresent(with -> answer.setHasConflict(true).setConflict(with));
+                conflict.ifPresent(with -> response.setHasConflict(true).setConflict(with));
             }
             case RELEASE_POSIX_OWNER -> files.release(file, lock.toBuilder().setIsFlock(false).build());
             case RELEASE_FLOCK_OWNER -> files.release(file, lock.toBuilder().setIsFlock(true).build());
@@ -121,6 +121,6 @@ final class LockCalls {
             }
             case UNRECOGNIZED -> throw Status.INVALID_ARGUMENT.withDescription("unknown lock operation").asException();
         }
-        return answer.build();
+        return response.build();
     }
 }

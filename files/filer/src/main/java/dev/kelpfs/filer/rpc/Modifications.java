@@ -32,7 +32,7 @@ import java.util.List;
  * Applies partial updates to entries. Handlers may block. Thread-safe. Source: docs/protocol/filer.md, Conditional
  * changes.
  */
-record Modifications(Namespace names, ManifestWriter folding, FileWriter files) {
+record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWriter files) {
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
     EntryOutcome modify(EntryModification request) throws StatusException, IOException {
@@ -43,9 +43,9 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         try {
             Entry changed = modify(path, request, stored);
             return EntryOutcome.newBuilder().setEntry(ChunkIds.withText(changed)).build();
-        } catch (NamespaceException refused) {
+        } catch (NamespaceException rejected) {
             return EntryOutcome.newBuilder()
-                    .setRefusal(EntryTransaction.kind(refused)).setReason(String.valueOf(refused.getMessage())).build();
+                    .setRefusal(EntryTransaction.kind(rejected)).setReason(String.valueOf(rejected.getMessage())).build();
         } finally {
             // Non-empty only if the request failed before the commit was attempted.
             files.discard(stored);
@@ -59,10 +59,10 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
      */
     private Entry modify(EntryPath path, EntryModification request, List<FileChunk> stored) throws NamespaceException, IOException {
         boolean changesData = ModifiedEntry.changesData(request);
-        Entry seen = names.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
+        Entry seen = namespace.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         List<FileChunk> before = new ArrayList<>();
         if (changesData) {
-            names.requireNoVersions(path);
+            namespace.requireNoVersions(path);
             if (EntryContent.isRemoteOnly(seen)) {
                 throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
             }
@@ -81,7 +81,7 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
         added.addAll(stored.subList(before.size(), stored.size()));
         WriteOptions options = WriteOptions.DEFAULT.withoutParents().from(new Origin(request.getSignaturesList(), false));
-        Written written = commit(stored, _ -> names.edit(path, current -> {
+        Written written = commit(stored, _ -> namespace.edit(path, current -> {
             Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
             if (!changesData) return ModifiedEntry.of(file, request, added);
             if (!file.getContent().equals(seen.getContent())) {
@@ -89,8 +89,8 @@ record Modifications(Namespace names, ManifestWriter folding, FileWriter files) 
             }
             return ModifiedEntry.of(file.toBuilder().clearContent().addAllChunks(before).build(), request, added);
         }, request.getDurable() ? options.durably() : options));
-        folding.written(path, written.entry());
-        if (request.getDurable() && written.event().isEmpty()) return names.change(List.of(path), changes -> syncUnchanged(changes, path));
+        manifestWriter.written(path, written.entry());
+        if (request.getDurable() && written.event().isEmpty()) return namespace.change(List.of(path), changes -> syncUnchanged(changes, path));
         return written.entry();
     }
 

@@ -63,29 +63,29 @@ final class ModifiedEntry {
         List<FileChunk> chunks = new ArrayList<>(entry.getChunksList());
         if (request.hasCutTo() && request.getCutTo() < size) {
             size = request.getCutTo();
-            chunks = cut(chunks, size, request.getPath());
+            chunks = truncate(chunks, size, request.getPath());
         }
-        long moved = request.hasAppendedAt() ? size - request.getAppendedAt() : 0;
+        long shift = request.hasAppendedAt() ? size - request.getAppendedAt() : 0;
         // Client clocks differ, so arrival order determines which chunk is visible.
         long latest = chunks.stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         for (FileChunk chunk : added) {
             latest = Math.max(latest + 1, chunk.getModifiedTsNs());
-            chunks.add(chunk.toBuilder().setOffset(chunk.getOffset() + moved).setModifiedTsNs(latest).build());
+            chunks.add(chunk.toBuilder().setOffset(chunk.getOffset() + shift).setModifiedTsNs(latest).build());
         }
-        size = Math.max(size, Math.max(EntryContent.extent(chunks), request.getLeastSize() == 0 ? 0 : request.getLeastSize() + moved));
+        size = Math.max(size, Math.max(EntryContent.extent(chunks), request.getLeastSize() == 0 ? 0 : request.getLeastSize() + shift));
         ContentAttributes.remove(entry).clearChunks().addAllChunks(chunks)
                 .setAttributes(entry.getAttributes().toBuilder().setFileSize(size).clearMd5());
     }
 
-    private static List<FileChunk> cut(List<FileChunk> chunks, long size, String path) throws NamespaceException {
+    private static List<FileChunk> truncate(List<FileChunk> chunks, long size, String path) throws NamespaceException {
         List<FileChunk> kept = new ArrayList<>(chunks.size());
         for (FileChunk chunk : chunks) {
             if (chunk.getOffset() >= size) continue;
-            boolean isCut = chunk.getOffset() + chunk.getSize() > size;
-            if (isCut && chunk.getIsChunkManifest()) {
+            boolean isTruncated = chunk.getOffset() + chunk.getSize() > size;
+            if (isTruncated && chunk.getIsChunkManifest()) {
                 throw new NamespaceException(Reason.INVALID, path + " has more than 10,000 chunks; it can be truncated to 0 or " + chunk.getOffset() + " bytes, but not to " + size);
             }
-            kept.add(isCut ? chunk.toBuilder().setSize(size - chunk.getOffset()).build() : chunk);
+            kept.add(isTruncated ? chunk.toBuilder().setSize(size - chunk.getOffset()).build() : chunk);
         }
         return kept;
     }

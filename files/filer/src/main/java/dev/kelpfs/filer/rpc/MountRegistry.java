@@ -12,11 +12,11 @@ import java.util.Map;
 
 /** A registry of mount clients that can serve data to peers. Each client re-registers periodically. Thread-safe. */
 final class MountRegistry {
-    private static final int DEFAULT_SECONDS = 60;
-    private static final int MAX_SECONDS = 3600;
+    private static final int DEFAULT_TTL_SECONDS = 60;
+    private static final int MAX_TTL_SECONDS = 3600;
     private static final int MAX_MOUNTS = 10_000;
 
-    private record Mount(MountInfo info, long sinceNanos, Duration time) {}
+    private record Mount(MountInfo info, long sinceNanos, Duration ttl) {}
 
     private final Ticker ticker;
     /** Mounts by address. */
@@ -28,9 +28,9 @@ final class MountRegistry {
     }
 
     synchronized void register(MountRegisterRequest request, long nowNanos) {
-        dropOld();
+        removeExpired();
         if (request.getPeerAddr().isEmpty() || (mounts.size() >= MAX_MOUNTS && !mounts.containsKey(request.getPeerAddr()))) return;
-        int seconds = request.getTtlSeconds() <= 0 ? DEFAULT_SECONDS : Math.min(request.getTtlSeconds(), MAX_SECONDS);
+        int seconds = request.getTtlSeconds() <= 0 ? DEFAULT_TTL_SECONDS : Math.min(request.getTtlSeconds(), MAX_TTL_SECONDS);
         MountInfo info = MountInfo.newBuilder()
                 .setPeerAddr(request.getPeerAddr()).setRack(request.getRack()).setDataCenter(request.getDataCenter())
                 .setLastSeenNs(nowNanos).build();
@@ -38,14 +38,14 @@ final class MountRegistry {
     }
 
     synchronized MountListResponse all() {
-        dropOld();
+        removeExpired();
         MountListResponse.Builder all = MountListResponse.newBuilder();
         mounts.values().stream().map(Mount::info).sorted(Comparator.comparing(MountInfo::getPeerAddr)).forEach(all::addMounts);
         return all.build();
     }
 
     @GuardedBy("this")
-    private void dropOld() {
-        mounts.values().removeIf(mount -> ticker.since(mount.sinceNanos).compareTo(mount.time) > 0);
+    private void removeExpired() {
+        mounts.values().removeIf(mount -> ticker.since(mount.sinceNanos).compareTo(mount.ttl) > 0);
     }
 }

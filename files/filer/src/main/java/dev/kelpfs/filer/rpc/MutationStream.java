@@ -22,15 +22,15 @@ import java.util.concurrent.Executor;
  */
 final class MutationStream {
     /** Linux errno values. */
-    private static final int NO_SUCH_ENTRY = 2;
-    private static final int NOT_PERMITTED = 1;
-    private static final int INPUT_OUTPUT = 5;
-    private static final int READ_ONLY_FILES = 30;
-    private static final int NO_DIRECTORY = 20;
-    private static final int IS_DIRECTORY = 21;
-    private static final int INVALID = 22;
-    private static final int NAME_TOO_LONG = 36;
-    private static final int NOT_EMPTY = 39;
+    private static final int ENOENT = 2;
+    private static final int EPERM = 1;
+    private static final int EIO = 5;
+    private static final int EROFS = 30;
+    private static final int ENOTDIR = 20;
+    private static final int EISDIR = 21;
+    private static final int EINVAL = 22;
+    private static final int ENAMETOOLONG = 36;
+    private static final int ENOTEMPTY = 39;
 
     private final EntryCalls entries;
     private final ListingCalls listings;
@@ -47,7 +47,7 @@ final class MutationStream {
     static StreamObserver<StreamMutateEntryRequest> open(
             EntryCalls entries, ListingCalls listings, StreamObserver<StreamMutateEntryResponse> responses, Executor threads) {
         MutationStream stream = new MutationStream(entries, listings, responses);
-        threads.execute(() -> CallCompletion.stream(stream.out, same -> stream.run()));
+        threads.execute(() -> CallCompletion.stream(stream.out, unused -> stream.run()));
         return stream.requests;
     }
 
@@ -56,71 +56,71 @@ final class MutationStream {
     }
 
     private void respond(StreamMutateEntryRequest request) throws IOException {
-        StreamMutateEntryResponse.Builder answer =
+        StreamMutateEntryResponse.Builder response =
                 StreamMutateEntryResponse.newBuilder().setRequestId(request.getRequestId()).setIsLast(true);
         try {
-            change(request, answer);
-        } catch (NamespaceException refused) {
-            fail(request, answer, String.valueOf(refused.getMessage()), number(refused.reason()));
-        } catch (EntryPathException noPath) {
-            fail(request, answer, String.valueOf(noPath.getMessage()), noPath.isTooLong() ? NAME_TOO_LONG : INVALID);
-        } catch (StatusException refused) {
-            Status status = refused.getStatus();
-            fail(request, answer, String.valueOf(status.getDescription()), INVALID);
-        } catch (InterruptedIOException over) {
-            throw over;
+            change(request, response);
+        } catch (NamespaceException rejected) {
+            fail(request, response, String.valueOf(rejected.getMessage()), errno(rejected.reason()));
+        } catch (EntryPathException invalidPath) {
+            fail(request, response, String.valueOf(invalidPath.getMessage()), invalidPath.isTooLong() ? ENAMETOOLONG : EINVAL);
+        } catch (StatusException rejected) {
+            Status status = rejected.getStatus();
+            fail(request, response, String.valueOf(status.getDescription()), EINVAL);
+        } catch (InterruptedIOException interrupted) {
+            throw interrupted;
         } catch (IOException store) {
-            fail(request, answer, String.valueOf(store.getMessage()), INPUT_OUTPUT);
+            fail(request, response, String.valueOf(store.getMessage()), EIO);
         }
-        out.send(answer.build());
+        out.send(response.build());
     }
 
-    private void change(StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder answer)
+    private void change(StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder response)
             throws StatusException, NamespaceException, IOException {
         switch (request.getRequestCase()) {
             case CREATE_REQUEST -> {
-                CreateEntryResponse made = entries.create(request.getCreateRequest(), WriteOptions.DEFAULT);
-                answer.setCreateResponse(made);
-                if (!made.getError().isEmpty()) answer.setError(made.getError()).setErrno(INPUT_OUTPUT);
+                CreateEntryResponse created = entries.create(request.getCreateRequest(), WriteOptions.DEFAULT);
+                response.setCreateResponse(created);
+                if (!created.getError().isEmpty()) response.setError(created.getError()).setErrno(EIO);
             }
-            case UPDATE_REQUEST -> answer.setUpdateResponse(entries.update(request.getUpdateRequest()));
+            case UPDATE_REQUEST -> response.setUpdateResponse(entries.update(request.getUpdateRequest()));
             case DELETE_REQUEST -> {
                 DeleteEntryResponse deleted = entries.delete(request.getDeleteRequest());
-                answer.setDeleteResponse(deleted);
-                if (!deleted.getError().isEmpty()) answer.setError(deleted.getError()).setErrno(INPUT_OUTPUT);
+                response.setDeleteResponse(deleted);
+                if (!deleted.getError().isEmpty()) response.setError(deleted.getError()).setErrno(EIO);
             }
             case RENAME_REQUEST -> {
                 listings.rename(request.getRenameRequest(), moved -> out.send(StreamMutateEntryResponse.newBuilder()
                         .setRequestId(request.getRequestId()).setRenameResponse(moved).build()));
-                answer.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
+                response.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
             }
-            case REQUEST_NOT_SET -> answer.setError("unknown or empty request").setErrno(INVALID);
+            case REQUEST_NOT_SET -> response.setError("unknown or empty request").setErrno(EINVAL);
         }
     }
 
     /** Sets an error. Clients expect the response type that matches their request, even for errors. */
-    private static void fail(StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder answer, String reason, int number) {
-        answer.setError(reason).setErrno(number);
+    private static void fail(StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder response, String reason, int errno) {
+        response.setError(reason).setErrno(errno);
         switch (request.getRequestCase()) {
-            case CREATE_REQUEST -> answer.setCreateResponse(CreateEntryResponse.newBuilder().setError(reason));
-            case UPDATE_REQUEST -> answer.setUpdateResponse(UpdateEntryResponse.getDefaultInstance());
-            case DELETE_REQUEST -> answer.setDeleteResponse(DeleteEntryResponse.newBuilder().setError(reason));
-            case RENAME_REQUEST -> answer.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
+            case CREATE_REQUEST -> response.setCreateResponse(CreateEntryResponse.newBuilder().setError(reason));
+            case UPDATE_REQUEST -> response.setUpdateResponse(UpdateEntryResponse.getDefaultInstance());
+            case DELETE_REQUEST -> response.setDeleteResponse(DeleteEntryResponse.newBuilder().setError(reason));
+            case RENAME_REQUEST -> response.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
             case REQUEST_NOT_SET -> { }
         }
     }
 
-    private static int number(NamespaceException.Reason reason) {
+    private static int errno(NamespaceException.Reason reason) {
         return switch (reason) {
-            case NOT_FOUND -> NO_SUCH_ENTRY;
-            case NOT_EMPTY -> NOT_EMPTY;
-            case IS_FILE -> NO_DIRECTORY;
-            case IS_DIRECTORY -> IS_DIRECTORY;
-            case INVALID -> INVALID;
-            case NAME_TOO_LONG -> NAME_TOO_LONG;
-            case WRITE_ONCE -> NOT_PERMITTED;
-            case READ_ONLY -> READ_ONLY_FILES;
-            case ALREADY_EXISTS, PRECONDITION_FAILED, BUSY -> INPUT_OUTPUT;
+            case NOT_FOUND -> ENOENT;
+            case NOT_EMPTY -> ENOTEMPTY;
+            case IS_FILE -> ENOTDIR;
+            case IS_DIRECTORY -> EISDIR;
+            case INVALID -> EINVAL;
+            case NAME_TOO_LONG -> ENAMETOOLONG;
+            case WRITE_ONCE -> EPERM;
+            case READ_ONLY -> EROFS;
+            case ALREADY_EXISTS, PRECONDITION_FAILED, BUSY -> EIO;
         };
     }
 }

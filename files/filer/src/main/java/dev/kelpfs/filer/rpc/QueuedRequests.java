@@ -14,11 +14,11 @@ import java.util.concurrent.TimeoutException;
  * Queues the requests of a gRPC stream for a single thread that handles them in order. Flow control bounds the queue.
  */
 final class QueuedRequests<Q> implements StreamObserver<Q> {
-    private static final int MAX_WAITING = 64;
+    private static final int MAX_QUEUED = 64;
 
     private final ServerCallStreamObserver<?> call;
     /** An empty element marks the end: the client has finished sending or the connection was lost. */
-    private final BlockingQueue<Optional<Q>> waiting = new ArrayBlockingQueue<>(MAX_WAITING + 1);
+    private final BlockingQueue<Optional<Q>> queue = new ArrayBlockingQueue<>(MAX_QUEUED + 1);
 
     /**
      * Creates the queue. Must be called while the stream is being opened.
@@ -28,23 +28,23 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
     QueuedRequests(StreamObserver<?> responses) {
         this.call = (ServerCallStreamObserver<?>) responses;
         call.disableAutoRequest();
-        call.request(MAX_WAITING);
+        call.request(MAX_QUEUED);
     }
 
     @Override
     public void onNext(Q request) {
-        waiting.add(Optional.of(request));
+        queue.add(Optional.of(request));
     }
 
     @Override
     public void onCompleted() {
-        waiting.add(Optional.empty());
+        queue.add(Optional.empty());
     }
 
     /** Ends the queue. Requests received before the connection was lost are still handled. */
     @Override
-    public void onError(Throwable cut) {
-        waiting.add(Optional.empty());
+    public void onError(Throwable failure) {
+        queue.add(Optional.empty());
     }
 
     /**
@@ -55,7 +55,7 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
      */
     Optional<Q> next() throws InterruptedIOException {
         try {
-            return taken(waiting.take());
+            return taken(queue.take());
         } catch (InterruptedException stopping) {
             throw stopped();
         }
@@ -66,10 +66,10 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
      *
      * @throws TimeoutException if the client sends nothing within the timeout
      */
-    Optional<Q> next(Duration maxSilence) throws TimeoutException, InterruptedIOException {
+    Optional<Q> next(Duration idleTimeout) throws TimeoutException, InterruptedIOException {
         try {
-            Optional<Q> next = waiting.poll(maxSilence.toNanos(), TimeUnit.NANOSECONDS);
-            if (next == null) throw new TimeoutException("no request from the client for " + maxSilence.toSeconds() + " s");
+            Optional<Q> next = queue.poll(idleTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            if (next == null) throw new TimeoutException("no request from the client for " + idleTimeout.toSeconds() + " s");
             return taken(next);
         } catch (InterruptedException stopping) {
             throw stopped();

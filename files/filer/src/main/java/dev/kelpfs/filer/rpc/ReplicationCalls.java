@@ -39,8 +39,8 @@ public final class ReplicationCalls extends FilerReplicationGrpc.FilerReplicatio
     public void follow(FollowRequest request, StreamObserver<PathStates> out) {
         ResponseStream<PathStates> stream = new ResponseStream<>(out);
         threads.execute(() -> CallCompletion.stream(
-                stream, same -> new StateStream(source, request, same::send)
-                        .run(() -> same.isCancelled() || replication.isClosed())));
+                stream, responses -> new StateStream(source, request, responses::send)
+                        .run(() -> responses.isCancelled() || replication.isClosed())));
     }
 
     @Override
@@ -52,14 +52,14 @@ public final class ReplicationCalls extends FilerReplicationGrpc.FilerReplicatio
     public void digests(DigestsRequest request, StreamObserver<DirectoryDigest> out) {
         ResponseStream<DirectoryDigest> stream = new ResponseStream<>(out);
         threads.execute(() -> CallCompletion.stream(
-                stream, same -> new Digests(source.names()).of(EntryPath.parse(request.getDirectory()), same::send)));
+                stream, responses -> new Digests(source.namespace()).of(EntryPath.parse(request.getDirectory()), responses::send)));
     }
 
     @Override
     public void forget(ForgetFilerRequest request, StreamObserver<ForgetFilerResponse> out) {
         CallCompletion.respond(out, () -> {
-            Optional<Status> refusal = replication.forget(request.getFiler());
-            if (refusal.isPresent()) throw refusal.get().asException();
+            Optional<Status> rejection = replication.forget(request.getFiler());
+            if (rejection.isPresent()) throw rejection.get().asException();
             return ForgetFilerResponse.getDefaultInstance();
         });
     }

@@ -11,10 +11,10 @@ import java.time.Duration;
  */
 final class ResponseStream<T> {
     /** A client that makes no progress for this long is treated as disconnected. */
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
 
     private final ServerCallStreamObserver<T> responses;
-    private final Object change = new Object();
+    private final Object monitor = new Object();
 
     ResponseStream(StreamObserver<T> responses) {
         this.responses = (ServerCallStreamObserver<T>) responses;
@@ -23,8 +23,8 @@ final class ResponseStream<T> {
     }
 
     private void wake() {
-        synchronized (change) {
-            change.notifyAll();
+        synchronized (monitor) {
+            monitor.notifyAll();
         }
     }
 
@@ -44,13 +44,13 @@ final class ResponseStream<T> {
 
     private void awaitReady() throws InterruptedIOException {
         if (responses.isReady()) return;
-        synchronized (change) {
-            long limit = MAX_PAUSE.toMillis();
+        synchronized (monitor) {
+            long limit = STALL_TIMEOUT.toMillis();
             while (!responses.isReady()) {
                 if (responses.isCancelled()) throw new InterruptedIOException("client disconnected");
-                if (limit <= 0) throw new InterruptedIOException("client has not read any responses for " + MAX_PAUSE.toMinutes() + " minutes");
+                if (limit <= 0) throw new InterruptedIOException("client has not read any responses for " + STALL_TIMEOUT.toMinutes() + " minutes");
                 try {
-                    change.wait(Math.min(limit, 1000));
+                    monitor.wait(Math.min(limit, 1000));
                 } catch (InterruptedException stopping) {
                     Thread.currentThread().interrupt();
                     throw new InterruptedIOException("filer is shutting down");

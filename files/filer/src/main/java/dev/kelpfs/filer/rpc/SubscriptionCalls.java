@@ -3,7 +3,7 @@ package dev.kelpfs.filer.rpc;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.subscription.Subscribers;
-import dev.kelpfs.namespace.subscription.Subscribers.Place;
+import dev.kelpfs.namespace.subscription.Subscribers.Registration;
 import dev.kelpfs.namespace.subscription.Subscription;
 import dev.kelpfs.wire.filer.ListMetadataSubscribersRequest;
 import dev.kelpfs.wire.filer.ListMetadataSubscribersResponse;
@@ -44,12 +44,12 @@ final class SubscriptionCalls {
      */
     void subscribe(SubscribeMetadataRequest request, boolean isLocal, CallDetails call, ResponseStream<SubscribeMetadataResponse> out)
             throws StatusException, IOException {
-        Place place = subscribers.enter(request, isLocal, call.caller(), self.get(), log.settledNanos())
+        Registration place = subscribers.register(request, isLocal, call.caller(), self.get(), log.settledNanos())
                 .orElseThrow(() -> Status.UNKNOWN.withDescription("duplicated " + (isLocal ? "local " : "")
                         + "subscription detected for client " + request.getClientName() + " id " + request.getClientId()).asException());
         try (place) {
             new Subscription(log, ticker, request, out::send)
-                    .run(() -> place.isTaken() || out.isCancelled() || isStopping.getAsBoolean());
+                    .run(() -> place.isReplaced() || out.isCancelled() || isStopping.getAsBoolean());
         }
         // Otherwise the subscriber would mistake this for the end of the requested events.
         if (isStopping.getAsBoolean()) throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();

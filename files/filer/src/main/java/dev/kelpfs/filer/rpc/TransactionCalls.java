@@ -37,26 +37,26 @@ import java.util.Optional;
  * docs/protocol/filer.md, Object transactions.
  */
 final class TransactionCalls {
-    private final Namespace names;
+    private final Namespace namespace;
     private final WriteConditions conditions;
     private final InstantSource clock;
 
-    TransactionCalls(Namespace names, InstantSource clock) {
-        this.names = names;
+    TransactionCalls(Namespace namespace, InstantSource clock) {
+        this.namespace = namespace;
         this.conditions = new WriteConditions(clock);
         this.clock = clock;
     }
 
     ObjectTransactionBatchResponse runAll(ObjectTransactionBatchRequest request) throws IOException {
-        ObjectTransactionBatchResponse.Builder answer = ObjectTransactionBatchResponse.newBuilder();
+        ObjectTransactionBatchResponse.Builder response = ObjectTransactionBatchResponse.newBuilder();
         for (ObjectTransactionRequest each : request.getTransactionsList()) {
             try {
-                answer.addResponses(run(each));
-            } catch (StatusException | EntryPathException | NamespaceException refused) {
-                answer.addResponses(ObjectTransactionResponse.newBuilder().setError(String.valueOf(refused.getMessage())));
+                response.addResponses(run(each));
+            } catch (StatusException | EntryPathException | NamespaceException rejected) {
+                response.addResponses(ObjectTransactionResponse.newBuilder().setError(String.valueOf(rejected.getMessage())));
             }
         }
-        return answer.build();
+        return response.build();
     }
 
     ObjectTransactionResponse run(ObjectTransactionRequest request) throws StatusException, NamespaceException, IOException {
@@ -64,7 +64,7 @@ final class TransactionCalls {
         Precondition condition = conditions.of(request.getCondition());
         Origin origin = new Origin(request.getSignaturesList(), request.getIsFromOtherCluster());
         try {
-            return names.changeObjects(List.of(), changes -> {
+            return namespace.changeObjects(List.of(), changes -> {
                 if (request.getCondition().getClausesCount() > 0) {
                     String key = request.getConditionKey().isEmpty() ? request.getLockKey() : request.getConditionKey();
                     condition.check(changes.find(EntryPath.parse(key)));
@@ -72,16 +72,16 @@ final class TransactionCalls {
                 for (int i = 0; i < request.getMutationsCount(); i++) {
                     try {
                         run(request.getMutations(i), changes, origin);
-                    } catch (NamespaceException | EntryPathException refused) {
-                        return ObjectTransactionResponse.newBuilder().setError("mutation " + i + ": " + refused.getMessage()).build();
+                    } catch (NamespaceException | EntryPathException rejected) {
+                        return ObjectTransactionResponse.newBuilder().setError("mutation " + i + ": " + rejected.getMessage()).build();
                     }
                 }
                 return ObjectTransactionResponse.getDefaultInstance();
             });
-        } catch (NamespaceException refused) {
-            if (refused.reason() != Reason.PRECONDITION_FAILED) throw refused;
+        } catch (NamespaceException rejected) {
+            if (rejected.reason() != Reason.PRECONDITION_FAILED) throw rejected;
             return ObjectTransactionResponse.newBuilder()
-                    .setError(refused.getMessage()).setErrorCode(FilerError.PRECONDITION_FAILED).build();
+                    .setError(rejected.getMessage()).setErrorCode(FilerError.PRECONDITION_FAILED).build();
         }
     }
 
@@ -151,8 +151,8 @@ final class TransactionCalls {
         changes.create(path, changed.build(), options);
 
         String before = pointer.getExtendedOrDefault(rule.getNameToKey(), ByteString.EMPTY).toStringUtf8();
-        boolean isAnother = !before.isEmpty() && !before.equals(latest.map(Entry::getName).orElse(""));
-        if (rule.getDemoteKey().isEmpty() || !isAnother) return;
+        boolean hasChanged = !before.isEmpty() && !before.equals(latest.map(Entry::getName).orElse(""));
+        if (rule.getDemoteKey().isEmpty() || !hasChanged) return;
         EntryPath former = directory.child(before);
         Optional<Entry> demoted = changes.find(former);
         if (demoted.isPresent()) {

@@ -85,13 +85,13 @@ final class WriteConditions {
      * retention is enabled.
      */
     private boolean isRetained(Clause clause, Entry entry) {
-        boolean counts = clause.getGateKey().isEmpty()
+        boolean isEnabled = clause.getGateKey().isEmpty()
                 || extended(entry, clause.getGateKey()).equals(Optional.of(clause.getGateValue()));
         Optional<String> until = extended(entry, clause.getExtKey());
-        if (!counts || until.isEmpty()) return false;
+        if (!isEnabled || until.isEmpty()) return false;
         try {
             return Long.parseLong(until.get()) > clock.instant().getEpochSecond();
-        } catch (NumberFormatException unreadable) {
+        } catch (NumberFormatException malformed) {
             return true;
         }
     }

@@ -45,15 +45,15 @@ class ExchangesTest {
         directory = TestDirectory.create("exchanges");
         cluster = FilerCluster.start(directory);
         add("filer", cluster.filer("names", UnaryOperator.identity()));
-        HttpSettings usual = HttpSettings.DEFAULT;
+        HttpSettings defaults = HttpSettings.DEFAULT;
         Server small = cluster.filer("small", config -> config.withHttp(new HttpSettings(
-                1 << 20, 100, true, usual.owner(), new HttpSettings.Listing(3, true, true, true), false, List.of(), OptionalInt.of(0),
+                1 << 20, 100, true, defaults.owner(), new HttpSettings.Listing(3, true, true, true), false, List.of(), OptionalInt.of(0),
                 HttpSettings.Resumable.NONE, HttpSettings.Transfers.UNLIMITED)));
         add("small", small);
         add("readonly", small, new ServerAddress(small.address().host(), small.port("readonly").orElseThrow(), small.address().grpcPort()));
         SecuritySettings keys = new SecuritySettings(TokenSettings.NONE, TokenSettings.of("writekey", "readkey"), List.of());
         add("keyed", cluster.filer("keyed", config -> config.withSecurity(keys).withHttp(new HttpSettings(
-                usual.chunkBytes(), 0, false, usual.owner(), usual.listing(), false, List.of("http://good.example", "http://two.example"),
+                defaults.chunkBytes(), 0, false, defaults.owner(), defaults.listing(), false, List.of("http://good.example", "http://two.example"),
                 OptionalInt.empty(), HttpSettings.Resumable.NONE, HttpSettings.Transfers.UNLIMITED))));
         SecuritySettings writes = new SecuritySettings(TokenSettings.NONE, TokenSettings.of("writekey", ""), List.of());
         add("ruled", cluster.filer("ruled", config -> config.withSecurity(writes)));
@@ -72,19 +72,19 @@ class ExchangesTest {
     }
 
     private static void add(String name, Server server, ServerAddress address) {
-        RpcChannels channels = new RpcChannels(cluster.rpc(), server.toOthers());
+        RpcChannels channels = new RpcChannels(cluster.rpc(), server.clientTls());
         CHANNELS.add(channels);
         ManagedChannel channel = channels.to(address);
         EXCHANGES.add(name, new Endpoint(address.http(), (method, message, take) -> JsonCalls.call(channel, method, message, take)));
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAreThoseThatClientsKnow() throws IOException {
-        return EXCHANGES.sideBySide(INDEPENDENT);
+    Stream<DynamicTest> responsesMatchRecordings() throws IOException {
+        return EXCHANGES.concurrent(INDEPENDENT);
     }
 
     @TestFactory
-    Stream<DynamicTest> rulesOfPathsHold() throws IOException {
-        return EXCHANGES.oneByOne(RULES);
+    Stream<DynamicTest> enforcesPathRules() throws IOException {
+        return EXCHANGES.sequential(RULES);
     }
 }

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 /** Calls any method of the filer's gRPC service with JSON requests and responses. Streams are represented as arrays. */
 final class JsonCalls {
     private static final ServiceDescriptor SERVICE = FilerProto.getDescriptor().findServiceByName("SeaweedFiler");
-    private static final int LIMIT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private JsonCalls() {}
 
@@ -56,16 +56,16 @@ final class JsonCalls {
                 .setRequestMarshaller(ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(descriptor.getInputType())))
                 .setResponseMarshaller(ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(descriptor.getOutputType())))
                 .build();
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (type == MethodType.UNARY) {
             return json(ClientCalls.blockingUnaryCall(channel, call, options, message(descriptor.getInputType(), message)));
         }
-        JsonArray answers = new JsonArray();
+        JsonArray responses = new JsonArray();
         if (type == MethodType.SERVER_STREAMING) {
             Iterator<DynamicMessage> stream =
                     ClientCalls.blockingServerStreamingCall(channel, call, options, message(descriptor.getInputType(), message));
-            while (answers.size() < take && stream.hasNext()) answers.add(json(stream.next()));
-            return answers;
+            while (responses.size() < take && stream.hasNext()) responses.add(json(stream.next()));
+            return responses;
         }
         List<DynamicMessage> requests = new ArrayList<>();
         for (JsonElement one : message.getAsJsonArray()) requests.add(message(descriptor.getInputType(), one));
@@ -73,11 +73,11 @@ final class JsonCalls {
         StreamObserver<DynamicMessage> to = ClientCalls.asyncBidiStreamingCall(channel.newCall(call, options), stream);
         requests.forEach(to::onNext);
         to.onCompleted();
-        for (Object next = stream.take(); next instanceof DynamicMessage answer; next = stream.take()) {
-            answers.add(json(answer));
-            if (answers.size() == take) break;
+        for (Object next = stream.take(); next instanceof DynamicMessage response; next = stream.take()) {
+            responses.add(json(response));
+            if (responses.size() == take) break;
         }
-        return answers;
+        return responses;
     }
 
     /** Queues responses in arrival order. The observer itself marks the end of the stream. */
@@ -85,8 +85,8 @@ final class JsonCalls {
         private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
 
         @Override
-        public void onNext(DynamicMessage answer) {
-            arrived.add(answer);
+        public void onNext(DynamicMessage response) {
+            arrived.add(response);
         }
 
         @Override

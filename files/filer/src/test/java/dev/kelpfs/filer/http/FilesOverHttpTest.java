@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
  */
 class FilesOverHttpTest {
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
 
     private static TestDirectory directory;
     private static FilerCluster cluster;
@@ -71,25 +71,25 @@ class FilesOverHttpTest {
     }
 
     private static String read(String path) throws IOException {
-        RawResponse answer = send("GET", path, "");
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        return answer.text();
+        RawResponse response = send("GET", path, "");
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        return response.text();
     }
 
     @Test
-    void aLargeFileComesBackInAnyPart() throws IOException {
+    void readsAnyRangeOfLargeFile() throws IOException {
         byte[] content = new Seed(1).bytes(9 << 20);
         assertThat(RawHttpClient.send(filer.address().http(), "PUT", "/large", Map.of(), content).status()).isEqualTo(201);
 
         assertThat(RawHttpClient.send(filer.address().http(), "GET", "/large", Map.of(), new byte[0]).body()).isEqualTo(content);
-        int border = 4 << 20;
-        Map<String, String> range = Map.of("Range", "bytes=" + (border - 3) + "-" + (border + 2));
+        int boundary = 4 << 20;
+        Map<String, String> range = Map.of("Range", "bytes=" + (boundary - 3) + "-" + (boundary + 2));
         assertThat(RawHttpClient.send(filer.address().http(), "GET", "/large", range, new byte[0]).body())
-                .isEqualTo(Arrays.copyOfRange(content, border - 3, border + 3));
+                .isEqualTo(Arrays.copyOfRange(content, boundary - 3, boundary + 3));
     }
 
     @Test
-    void allFilesOfAFormAreStored() throws IOException {
+    void storesAllFilesInForm() throws IOException {
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\nA\r\n"
                 + "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"b\"\r\n\r\nBB\r\n--m--\r\n";
         String type = "Multipart/Form-Data; boundary=m";
@@ -103,7 +103,7 @@ class FilesOverHttpTest {
 
     /** An upload option is either honored or rejected. */
     @Test
-    void noUploadSucceedsWithoutWhatItAskedFor() throws IOException {
+    void honorsOrRejectsUploadOptions() throws IOException {
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\nA\r\n--m--\r\n";
         String type = "multipart/form-data; boundary=m";
         RawResponse put = send("PUT", "/form", form, "Content-Type", type);
@@ -123,7 +123,7 @@ class FilesOverHttpTest {
 
     /** Regression test: each of these requests used to report success while doing something else. */
     @Test
-    void noRequestSucceedsWithoutWhatItAskedFor() throws IOException {
+    void honorsOrRejectsRequestOptions() throws IOException {
         assertThat(send("PUT", "/both", "one").status()).isEqualTo(201);
         assertThat(send("PUT", "/both/below", "two").status()).isEqualTo(201);
         assertThat(send("PUT", "/both", "three").status()).isEqualTo(409);
@@ -145,7 +145,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void rulesOfPathsAreKeptOrRefused() throws IOException {
+    void enforcesPathRules() throws IOException {
         String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/fixed/\", \"worm\": true},"
                 + " {\"locationPrefix\": \"/later/\", \"worm\": true, \"wormGracePeriodSeconds\": 3600},"
                 + " {\"locationPrefix\": \"/brief/\", \"ttl\": \"1h\"},"
@@ -167,7 +167,7 @@ class FilesOverHttpTest {
 
     /** Regression test: a moved file expired after an hour regardless of its new path. */
     @Test
-    void aMovedFileLivesAsLongAsItsNewPathSays() throws IOException {
+    void movedFileTakesTtlOfNewPath() throws IOException {
         String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/hour/\", \"ttl\": \"1h\", \"collection\": \"hour\"}]}";
         cluster.setRules(filer, rules);
         assertThat(send("PUT", "/hour/dir/a", "compressed text ".repeat(100), "Content-Type", "text/plain").status()).isEqualTo(201);
@@ -192,7 +192,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void aFileThatIsADirectoryTooCanBeCopied() throws IOException {
+    void copiesFileThatIsAlsoDirectory() throws IOException {
         assertThat(send("PUT", "/double/f", "content").status()).isEqualTo(201);
         assertThat(send("PUT", "/double/f/below", "x").status()).isEqualTo(201);
         assertThat(send("POST", "/double/copy?cp.from=/double/f", "").status()).isEqualTo(204);
@@ -203,14 +203,14 @@ class FilesOverHttpTest {
 
     /** Otherwise each filer would silently miss the other's files. */
     @Test
-    void aSecondFilerWithNamesOfItsOwnNeedsAGroup() throws Exception {
+    void secondMetadataStoreRequiresGroup() throws Exception {
         try (Server first = cluster.filer("first", config -> config.withGroup(""))) {
-            Await.until("a second filer is rejected while " + first.address() + " is running", LIMIT, () -> {
+            Await.until("a second filer is rejected while " + first.address() + " is running", TIMEOUT, () -> {
                 try {
                     cluster.filer("second", config -> config.withGroup("")).close();
                     return false;
-                } catch (IOException refused) {
-                    assertThat(refused).hasMessageContaining("-filerGroup");
+                } catch (IOException rejected) {
+                    assertThat(rejected).hasMessageContaining("-filerGroup");
                     return true;
                 }
             });
@@ -218,7 +218,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void settingsOfGatewaysAreNoTags() throws IOException {
+    void gatewayAttributesAreNotTags() throws IOException {
         assertThat(send("PUT", "/owned", "x", "Seaweed-X-Amz-Owner", "anna", "Seaweed-Color", "red").status()).isEqualTo(201);
         assertThat(send("DELETE", "/owned?tagging", "").status()).isEqualTo(202);
         assertThat(send("GET", "/owned?metadata=true", "").text()).contains("X-Amz-Owner").doesNotContain("Color");
@@ -227,7 +227,7 @@ class FilesOverHttpTest {
 
     /** Otherwise caches would keep serving the old content. */
     @Test
-    void theTagOfAnObjectGoesWithItsContent() throws Exception {
+    void appendClearsObjectEtag() throws Exception {
         assertThat(send("PUT", "/object", "one", "Seaweed-X-Amz-ETag", "0123").status()).isEqualTo(201);
         assertThat(send("GET", "/object?metadata=true", "").text()).contains("X-Amz-Etag");
         assertThat(send("PUT", "/object?op=append", "two").status()).isEqualTo(201);
@@ -236,7 +236,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void anEncodingBelongsToTheData() throws IOException {
+    void contentEncodingFollowsData() throws IOException {
         assertThat(send("PUT", "/encoded", "packed", "Content-Encoding", "br", "Cache-Control", "no-store").status()).isEqualTo(201);
         assertThat(send("PUT", "/plain", "plain", "Cache-Control", "max-age=5").status()).isEqualTo(201);
         assertThat(send("POST", "/plain?cp.from=/encoded&overwrite=true&dataOnly=true", "").status()).isEqualTo(204);
@@ -251,7 +251,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void aConditionKeepsAFileFromBeingReplaced() throws IOException {
+    void preconditionPreventsOverwrite() throws IOException {
         assertThat(send("PUT", "/once", "first", "If-None-Match", "*").status()).isEqualTo(201);
         assertThat(send("PUT", "/once", "second", "If-None-Match", "*").status()).isEqualTo(412);
         assertThat(send("PUT", "/once", "second", "If-Match", "\"another\"").status()).isEqualTo(412);
@@ -262,24 +262,24 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void anUploadThatBreaksOffLeavesTheOldFile() throws Exception {
+    void abortedUploadKeepsOldFile() throws Exception {
         assertThat(send("PUT", "/kept", "old").status()).isEqualTo(201);
-        breakOff("PUT /kept HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\nnew");
+        sendAndAbort("PUT /kept HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\nnew");
         assertThat(read("/kept")).isEqualTo("old");
     }
 
     @Test
-    void aResumableUploadGoesOnWhereTheConnectionBroke() throws Exception {
+    void resumesUploadAfterDisconnect() throws Exception {
         byte[] content = new Seed(2).bytes(20 << 20);
         String length = Integer.toString(content.length);
         String upload = send("POST", "/.tus/resumed", "", "Tus-Resumable", "1.0.0", "Upload-Length", length).headers().get("location");
         // Send more than the buffers between the client and the filer can hold.
-        breakOff("PATCH " + upload + " HTTP/1.1\r\nHost: x\r\nTus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: "
+        sendAndAbort("PATCH " + upload + " HTTP/1.1\r\nHost: x\r\nTus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: "
                 + TusHeaders.CONTENT_TYPE + "\r\nContent-Length: " + length + "\r\n\r\n"
                 + new String(content, 0, content.length - 1, ISO_8859_1));
 
         int[] offset = new int[1];
-        Await.until("the received bytes are persisted", LIMIT, () -> {
+        Await.until("the received bytes are persisted", TIMEOUT, () -> {
             offset[0] = Integer.parseInt(send("HEAD", upload, "", "Tus-Resumable", "1.0.0").headers().get("upload-offset"));
             return offset[0] > 0;
         });
@@ -291,16 +291,16 @@ class FilesOverHttpTest {
     }
 
     /** Sends the start of a request and disconnects. */
-    private static void breakOff(String beginning) throws IOException {
+    private static void sendAndAbort(String prefix) throws IOException {
         try (Socket socket = new Socket(filer.address().host(), filer.address().httpPort())) {
-            socket.getOutputStream().write(beginning.getBytes(ISO_8859_1));
+            socket.getOutputStream().write(prefix.getBytes(ISO_8859_1));
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
         }
     }
 
     @Test
-    void aFileInsideItsEntryMayGrow() throws IOException {
+    void inlineFileCanGrow() throws IOException {
         assertThat(send("PUT", "/small?saveInside=true", "abc").status()).isEqualTo(201);
         assertThat(send("PUT", "/small?op=append", "def").text()).isEqualTo("{\"name\":\"small\",\"size\":6}");
         assertThat(send("PUT", "/small?offset=1", "X").status()).isEqualTo(201);
@@ -308,7 +308,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void aFileOfVerySmallChunksIsStoredAnewInLargeOnes() throws IOException {
+    void mergesTinyChunks() throws IOException {
         assertThat(send("PUT", "/log", "x").status()).isEqualTo(201);
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
             var files = SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()));
@@ -325,7 +325,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void directoriesWithSecretsAreClosedToEverybody() throws IOException {
+    void deniesAccessToSystemDirectories() throws IOException {
         for (String path : List.of("/etc/hosts", "/mine/iam/identities/eve.json")) {
             assertThat(send("PUT", path, "{}").status()).isEqualTo(201);
         }
@@ -353,7 +353,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void impossibleNamesAreRefusedWithAReason() throws IOException {
+    void rejectsInvalidNamesWithReason() throws IOException {
         assertThat(send("PUT", "/a%00b", "x").text()).contains("NUL");
         assertThat(send("PUT", "/a%ff", "x").text()).contains("not valid UTF-8");
         assertThat(send("PUT", "/%EF%BF%BD", "x").status()).isEqualTo(201);
@@ -363,7 +363,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void thePageWorksByFormsAlone() throws IOException {
+    void uiWorksWithPlainForms() throws IOException {
         assertThat(form("/page/", "do=folder&name=a%26%3Cb%3E").headers().get("location")).isEqualTo("/page/");
         assertThat(read("/page/")).contains("a&amp;&lt;b&gt;").doesNotContain("<b>");
         assertThat(form("/page/", "do=rename&name=a%26%3Cb%3E&to=c").status()).isEqualTo(303);
@@ -380,7 +380,7 @@ class FilesOverHttpTest {
 
     /** Otherwise any web page could delete files through the browser of a visitor who can reach the filer. */
     @Test
-    void pagesOfOtherSitesChangeNothing() throws IOException {
+    void deniesCrossSiteWrites() throws IOException {
         assertThat(send("PUT", "/target", "x").status()).isEqualTo(201);
         for (String[] foreign : new String[][] {
                 {"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "http://evil.example"}, {"Origin", "null"}}) {
@@ -389,9 +389,9 @@ class FilesOverHttpTest {
                     "POST /copy?cp.from=/target",
                     "PUT /target?tagging", "DELETE /target?tagging", "POST /new/", "POST /.tus/new", "POST /?proxyChunkId=1,0102030405")) {
                 String[] words = request.split(" ");
-                RawResponse answer = send(words[0], words[1], "do=delete&name=target", "Content-Type", FORM, foreign[0], foreign[1]);
-                assertThat(answer.status()).as("%s from %s", request, foreign[1]).isEqualTo(403);
-                assertThat(answer.text()).contains("cross-site request");
+                RawResponse response = send(words[0], words[1], "do=delete&name=target", "Content-Type", FORM, foreign[0], foreign[1]);
+                assertThat(response.status()).as("%s from %s", request, foreign[1]).isEqualTo(403);
+                assertThat(response.text()).contains("cross-site request");
             }
             assertThat(send("GET", "/target", "", foreign[0], foreign[1]).text()).as("reads are allowed").isEqualTo("x");
         }
@@ -403,18 +403,18 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void whyAFileCannotBeStoredIsSaid() throws IOException {
-        RawResponse answer = send("PUT", "/copied?replication=001", "x");
-        assertThat(answer.status()).isEqualTo(507);
-        assertThat(answer.text()).contains("replication 001 needs 2 servers in one rack, 1 is known");
+    void explainsPlacementFailure() throws IOException {
+        RawResponse response = send("PUT", "/copied?replication=001", "x");
+        assertThat(response.status()).isEqualTo(507);
+        assertThat(response.text()).contains("replication 001 needs 2 servers in one rack, 1 is known");
         assertThat(send("GET", "/copied", "").status()).isEqualTo(404);
     }
 
     @Test
-    void listingsCanBeSwitchedOff() throws IOException {
-        HttpSettings usual = HttpSettings.DEFAULT;
+    void listingsCanBeDisabled() throws IOException {
+        HttpSettings defaults = HttpSettings.DEFAULT;
         Server closed = cluster.filer("closed", config -> config.withHttp(new HttpSettings(
-                usual.chunkBytes(), 0, false, usual.owner(), new HttpSettings.Listing(10, false, true, true), false, List.of(),
+                defaults.chunkBytes(), 0, false, defaults.owner(), new HttpSettings.Listing(10, false, true, true), false, List.of(),
                 OptionalInt.empty(), HttpSettings.Resumable.NONE, HttpSettings.Transfers.UNLIMITED)));
         assertThat(RawHttpClient.send(closed.address().http(), "GET", "/", Map.of(), new byte[0]).status()).isEqualTo(403);
     }
@@ -426,21 +426,21 @@ class FilesOverHttpTest {
                 config.database(), config.group(), config.buckets(), config.placement(), config.http(), config.remoteEndpoints()));
         assertThat(RawHttpClient.send(counted.address().http(), "GET", "/none", Map.of(), new byte[0]).status()).isEqualTo(404);
         String metrics = counted.address().host() + ":" + counted.port("metrics").orElseThrow();
-        Await.until("the request is counted", LIMIT, () -> RawHttpClient.send(metrics, "GET", "/metrics", Map.of(), new byte[0]).text()
+        Await.until("the request is counted", TIMEOUT, () -> RawHttpClient.send(metrics, "GET", "/metrics", Map.of(), new byte[0]).text()
                 .contains("SeaweedFS_filer_request_total{code=\"404\",type=\"GET\"} 1.0"));
     }
 
     @Test
-    void uploadsAboveTheLimitWaitForTheirTurn() throws Exception {
+    void queuesUploadsAboveLimit() throws Exception {
         Server limited = cluster.filer("limited", config -> config.withHttp(
                 HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 1, 0))));
         byte[] content = new byte[100_000];
-        try (Socket first = announce(limited, "/first", content.length)) {
+        try (Socket first = sendHeaders(limited, "/first", content.length)) {
             assertThat(line(first)).isEqualTo("HTTP/1.1 100 Continue");
-            try (Socket second = announce(limited, "/second", content.length)) {
+            try (Socket second = sendHeaders(limited, "/second", content.length)) {
                 second.setSoTimeout(200);
                 assertThatThrownBy(() -> line(second)).isInstanceOf(SocketTimeoutException.class);
-                second.setSoTimeout((int) LIMIT.toMillis());
+                second.setSoTimeout((int) TIMEOUT.toMillis());
 
                 first.getOutputStream().write(content);
                 assertThat(line(second)).isEqualTo("HTTP/1.1 100 Continue");
@@ -452,7 +452,7 @@ class FilesOverHttpTest {
     }
 
     /** Sends the headers of an upload. The filer responds with 100 Continue once the upload is admitted. */
-    private static Socket announce(Server server, String path, int bytes) throws IOException {
+    private static Socket sendHeaders(Server server, String path, int bytes) throws IOException {
         Socket socket = new Socket(server.address().host(), server.address().httpPort());
         socket.getOutputStream().write(("PUT " + path + " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: " + bytes
                 + "\r\n\r\n").getBytes(UTF_8));
@@ -469,7 +469,7 @@ class FilesOverHttpTest {
     }
 
     @Test
-    void aDownloadIsNotFasterThanItsLimit() throws Exception {
+    void throttlesDownloads() throws Exception {
         Server slow = cluster.filer("slow", config -> config.withHttp(
                 HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 0, 1 << 20))));
         byte[] content = new Seed(3).bytes(500_000);
@@ -482,12 +482,12 @@ class FilesOverHttpTest {
 
     /** Browsers preflight every non-simple method and header, and {@code *} does not cover {@code Authorization}. */
     @Test
-    void pagesOfOtherSitesMayUploadWithTokensAndResume() throws IOException {
+    void preflightAllowsAuthorizationAndPatch() throws IOException {
         String[] preflight = {
             "Origin", "http://a.example", "Access-Control-Request-Method", "PATCH", "Access-Control-Request-Headers", "authorization"};
-        RawResponse answer = send("OPTIONS", "/.tus/.uploads/1", "", preflight);
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.headers())
+        RawResponse response = send("OPTIONS", "/.tus/.uploads/1", "", preflight);
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.headers())
                 .hasEntrySatisfying("access-control-allow-methods", methods -> assertThat(methods).contains("PATCH"))
                 .hasEntrySatisfying("access-control-allow-headers", headers -> assertThat(headers).contains("Authorization"));
     }

@@ -14,13 +14,13 @@ class NamePatternTest {
         "[a-]x, -x, true", "[]x, []x, true", "[x, [x, true", "\\*, *, true", "\\*, a, false", "a[1-3], a2, true", "plain, plain, true",
         "plain, plainer, false", "*a, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaab, false"
     })
-    void matchesAsAShellDoes(String pattern, String name, boolean matches) {
+    void matchesLikeShellGlob(String pattern, String name, boolean matches) {
         assertThat(NamePattern.of(pattern).matches(name)).isEqualTo(matches);
     }
 
     @ParameterizedTest
     @CsvSource(quoteCharacter = '"', value = {"abc*, abc", "a?c, a", "[ab], \"\"", "a\\*, a", "abc, abc"})
-    void whatComesBeforeTheFirstWildcardIsKnown(String pattern, String prefix) {
+    void extractsLiteralPrefix(String pattern, String prefix) {
         assertThat(NamePattern.of(pattern).prefix()).isEqualTo(prefix);
     }
 }

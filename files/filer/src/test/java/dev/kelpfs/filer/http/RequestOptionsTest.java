@@ -70,16 +70,16 @@ class RequestOptionsTest {
     }
 
     private static String read(String path) throws IOException {
-        RawResponse answer = send("GET", path, "");
-        assertThat(answer.status()).as("%s: %s", path, answer.text()).isEqualTo(200);
-        return answer.text();
+        RawResponse response = send("GET", path, "");
+        assertThat(response.status()).as("%s: %s", path, response.text()).isEqualTo(200);
+        return response.text();
     }
 
     /**
      * Regression test: the TTL counted from the creation of the overwritten file, so the new file expired immediately.
      */
     @Test
-    void aFileThatReplacesAnOldOneLivesItsFullTime() throws IOException {
+    void overwriteRestartsTtl() throws IOException {
         create("old", entry -> entry);
         create("old-target", entry -> entry);
         assertThat(send("PUT", "/old?ttl=1d", "new").status()).isEqualTo(201);
@@ -93,7 +93,7 @@ class RequestOptionsTest {
 
     /** If a delete marker or an old version expired, an earlier state would reappear. */
     @Test
-    void rulesGiveFilesInBucketsWithVersionsNoTimeToLive() throws IOException {
+    void ttlRulesSkipVersionedBuckets() throws IOException {
         String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/buckets/kept/\", \"ttl\": \"1h\"},"
                 + " {\"locationPrefix\": \"/buckets/usual/\", \"ttl\": \"1h\"}]}";
         assertThat(send("POST", "/buckets/kept/", "", "Seaweed-X-Amz-Versioning", "Enabled").status()).isEqualTo(201);
@@ -110,7 +110,7 @@ class RequestOptionsTest {
 
     /** Regression test: copied data kept the source's TTL even when the copy kept the entry of a file without a TTL. */
     @Test
-    void copiedDataLivesAsLongAsItsEntry() throws IOException {
+    void copiedDataTakesTtlOfEntry() throws IOException {
         assertThat(send("PUT", "/short?ttl=3m", "short").status()).isEqualTo(201);
         assertThat(send("PUT", "/kept", "kept").status()).isEqualTo(201);
         assertThat(send("POST", "/kept?cp.from=/short&overwrite=true&dataOnly=true", "").status()).isEqualTo(204);
@@ -121,7 +121,7 @@ class RequestOptionsTest {
     }
 
     @Test
-    void conditionsHoldForEveryChange() throws IOException {
+    void preconditionsApplyToAllMutations() throws IOException {
         for (String name : List.of("/c", "/d")) assertThat(send("PUT", name, name).status()).isEqualTo(201);
         String[] another = {"If-Match", "\"another\""};
         assertThat(send("DELETE", "/c", "", another).status()).isEqualTo(412);
@@ -139,7 +139,7 @@ class RequestOptionsTest {
     }
 
     @Test
-    void whatWouldHaveNoEffectIsRefused() throws IOException {
+    void rejectsIneffectiveOptions() throws IOException {
         assertThat(send("PUT", "/p/f", "whole", "Seaweed-A", "1").status()).isEqualTo(201);
         for (String wrong : List.of(
                 "PUT /p/f?TTL=1d", "PUT /p/f?data_center=a", "PUT /p/f?ttl=1d&ttl=2d", "PUT /p/f?op=Append", "PUT /p/f?op=truncate",
@@ -147,8 +147,8 @@ class RequestOptionsTest {
                 "PUT /p/f?dataOnly=true", "PUT /p/f?tagging", "POST /p/g?cp.from=/p/f&ttl=1d", "POST /p/g?cp.from=/p/f&overwrite=maybe",
                 "POST /p/g?mv.from=/p/f&collection=a", "POST /p/g?mv.from=/p/f&cp.from=/p/f", "POST /p/d/?ttl=1d",
                 "DELETE /p?Recursive=true", "DELETE /p?recursive=yes", "DELETE /p/f?skipChunkDeletion=yes")) {
-            RawResponse answer = send(wrong.substring(0, wrong.indexOf(' ')), wrong.substring(wrong.indexOf(' ') + 1), "");
-            assertThat(answer.status()).as("%s: %s", wrong, answer.text()).isEqualTo(400);
+            RawResponse response = send(wrong.substring(0, wrong.indexOf(' ')), wrong.substring(wrong.indexOf(' ') + 1), "");
+            assertThat(response.status()).as("%s: %s", wrong, response.text()).isEqualTo(400);
         }
         assertThat(send("PUT", "/p/f", "rest", "Content-Range", "bytes 5-8/9").text()).contains("?offset=");
         assertThat(send("PUT", "/p/f?op=append", "rest", "Content-Encoding", "gzip").status()).isEqualTo(400);
@@ -165,7 +165,7 @@ class RequestOptionsTest {
 
     /** S3 clients may store both {@code a} and {@code a/b}. */
     @Test
-    void aFileBelowWhichAnotherIsStoredCanStillBeRead() throws IOException {
+    void fileWithChildRemainsReadable() throws IOException {
         assertThat(send("PUT", "/both", "outer").status()).isEqualTo(201);
         assertThat(send("PUT", "/both/inner", "inner").status()).isEqualTo(201);
         assertThat(read("/both") + read("/both/inner")).isEqualTo("outerinner");
@@ -174,7 +174,7 @@ class RequestOptionsTest {
     }
 
     @Test
-    void whatCannotBeDoneIsNotReportedAsDone() throws IOException {
+    void impossibleRequestsDoNotReportSuccess() throws IOException {
         assertThat(send("DELETE", "/", "").status()).isEqualTo(400);
         assertThat(send("DELETE", "/?recursive=true", "").status()).isEqualTo(400);
         String file = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"%s\"\r\n\r\n%s\r\n";
@@ -188,16 +188,16 @@ class RequestOptionsTest {
 
     /** Regression test: S3 kept serving the latest version, so data written around the gateway was never visible. */
     @Test
-    void objectsWithVersionsAreLeftToTheGateway() throws IOException {
+    void rejectsDirectChangesToVersionedObjects() throws IOException {
         create("buckets/versioned", entry -> entry.setIsDirectory(true)
                 .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
                 .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled")));
         assertThat(send("POST", "/buckets/versioned/object.versions/", "").status()).isEqualTo(201);
         assertThat(send("PUT", "/buckets/versioned/other", "x").status()).isEqualTo(201);
-        for (String past : List.of("PUT ", "DELETE ", "POST ?cp.from=/buckets/versioned/other", "POST ?mv.from=/buckets/versioned/other")) {
-            String target = past.replaceFirst("\\w+ ", "/buckets/versioned/object");
-            RawResponse answer = send(past.substring(0, past.indexOf(' ')), target, "");
-            assertThat(answer.status()).as("%s: %s", past, answer.text()).isEqualTo(409);
+        for (String bypass : List.of("PUT ", "DELETE ", "POST ?cp.from=/buckets/versioned/other", "POST ?mv.from=/buckets/versioned/other")) {
+            String target = bypass.replaceFirst("\\w+ ", "/buckets/versioned/object");
+            RawResponse response = send(bypass.substring(0, bypass.indexOf(' ')), target, "");
+            assertThat(response.status()).as("%s: %s", bypass, response.text()).isEqualTo(409);
         }
         for (String form : List.of("do=delete&name=object", "do=rename&name=other&to=object")) {
             String type = "application/x-www-form-urlencoded";
@@ -214,7 +214,7 @@ class RequestOptionsTest {
     }
 
     @Test
-    void aFileIsNeverWithoutItsDirectory() throws IOException {
+    void alwaysCreatesParentDirectory() throws IOException {
         assertThat(send("PUT", "/nowhere/f?skipCheckParentDir=true", "x").status()).isEqualTo(201);
         assertThat(read("/nowhere/f")).isEqualTo("x");
         assertThat(send("GET", "/nowhere", "").status()).isEqualTo(200);
@@ -222,7 +222,7 @@ class RequestOptionsTest {
 
     /** Without its remote content, a modified or copied file would start with zeros. */
     @Test
-    void aFileWhoseContentIsElsewhereIsNotChangedWithoutIt() throws IOException {
+    void remoteOnlyFileIsNotModifiedWithoutContent() throws IOException {
         create("remote", entry -> entry.setRemoteEntry(
                 RemoteEntry.newBuilder().setStorageName("gone").setRemoteSize(100).setRemoteETag("e").setRemoteMtime(1_700_000_000)));
         assertThat(send("PUT", "/remote?op=append", "end").status()).isEqualTo(500);
@@ -233,9 +233,9 @@ class RequestOptionsTest {
     }
 
     @Test
-    void aFileWhoseDataHasNoIdIsRefused() throws IOException {
-        CreateEntryResponse refused = create("no-data", entry -> entry.addChunks(FileChunk.newBuilder().setFileId("nonsense").setSize(5)));
-        assertThat(refused.getError()).contains("nonsense", "3,01637037d6");
+    void rejectsChunkWithInvalidFileId() throws IOException {
+        CreateEntryResponse rejected = create("no-data", entry -> entry.addChunks(FileChunk.newBuilder().setFileId("nonsense").setSize(5)));
+        assertThat(rejected.getError()).contains("nonsense", "3,01637037d6");
         assertThat(send("GET", "/no-data", "").status()).isEqualTo(404);
     }
 
@@ -244,7 +244,7 @@ class RequestOptionsTest {
      * that was never deleted.
      */
     @Test
-    void aPlainFileBesideTheBucketsIsNoBucket() throws IOException {
+    void fileInBucketsDirectoryIsNotBucket() throws IOException {
         assertThat(send("PUT", "/buckets/README.txt", "about").status()).isEqualTo(201);
         assertThat(read("/buckets/README.txt")).isEqualTo("about");
         assertThat(send("POST", "/buckets/NOTES?mv.from=/buckets/README.txt", "").status()).isEqualTo(204);
@@ -266,24 +266,24 @@ class RequestOptionsTest {
 
     private static String collectionFor(String path) throws IOException {
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
-            AssignVolumeResponse place = SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()))
+            AssignVolumeResponse assignment = SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()))
                     .assignVolume(AssignVolumeRequest.newBuilder().setPath(path).build());
-            assertThat(place.getError()).isEmpty();
-            return place.getCollection();
+            assertThat(assignment.getError()).isEmpty();
+            return assignment.getCollection();
         }
     }
 
     /** Regression test: volumes were created for the data before the bucket name was rejected. */
     @Test
-    void aBucketWithAWrongNameCostsNothing() throws IOException {
+    void invalidBucketNameAllocatesNoVolumes() throws IOException {
         assertThat(send("PUT", "/source", "x").status()).isEqualTo(201);
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"f\"\r\n\r\nA\r\n--m--\r\n";
         assertThat(send("PUT", "/buckets/Fresh/f", "x").text()).contains("Fresh", "lowercase letters");
-        for (RawResponse refused : List.of(
+        for (RawResponse rejected : List.of(
                 send("PUT", "/buckets/Fresh/f", "x"), send("POST", "/buckets/Fresh/", form, "Content-Type", FORM),
                 send("POST", "/buckets/Fresh/f?cp.from=/source", ""),
                 send("POST", "/.tus/buckets/Fresh/f", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1"))) {
-            assertThat(refused.status()).as(refused.text()).isEqualTo(400);
+            assertThat(rejected.status()).as(rejected.text()).isEqualTo(400);
         }
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
             assertThat(SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()))
@@ -296,7 +296,7 @@ class RequestOptionsTest {
 
     /** The headers of a resumable upload are stored with the file. */
     @Test
-    void aResumableUploadKeepsItsHeaders() throws IOException {
+    void resumableUploadKeepsHeaders() throws IOException {
         String[] create = {"Tus-Resumable", "1.0.0", "Upload-Length", "1", "Content-Type", TusHeaders.CONTENT_TYPE, "Seaweed-Owner", "me"};
         assertThat(send("POST", "/.tus/resumed", "x", create).status()).isEqualTo(201);
         assertThat(send("GET", "/resumed", "").headers()).containsEntry("seaweed-owner", "me");

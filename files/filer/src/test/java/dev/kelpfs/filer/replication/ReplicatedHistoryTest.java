@@ -38,7 +38,7 @@ class ReplicatedHistoryTest {
     private static final long FAR_AHEAD_MILLIS = 100_000_000_000L;
 
     @Test
-    void filersBecomeEqual() throws Exception {
+    void filersConverge() throws Exception {
         SeededRounds.run("replicated history", 30, seed -> new History(seed).run());
     }
 
@@ -53,7 +53,7 @@ class ReplicatedHistoryTest {
         private final Map<EntryPath, FileId> deleted = new HashMap<>();
         /** Data of aborted uploads, mapped to the filer that received the upload. */
         private final Map<FileId, SimulatedFiler> orphans = new HashMap<>();
-        private final List<String> story = new ArrayList<>();
+        private final List<String> trace = new ArrayList<>();
         private int chunks;
 
         History(Seed seed) {
@@ -62,9 +62,9 @@ class ReplicatedHistoryTest {
         }
 
         void run() throws Exception {
-            boolean hasWrongClock = random.nextInt(5) == 0;
+            boolean hasClockSkew = random.nextInt(5) == 0;
             for (int i = 0; i < FILERS; i++) {
-                long skew = hasWrongClock && i == 0 ? FAR_AHEAD_MILLIS : random.nextInt(-3, 4);
+                long skew = hasClockSkew && i == 0 ? FAR_AHEAD_MILLIS : random.nextInt(-3, 4);
                 filers.add(new SimulatedFiler(clock, skew, new Random(random.nextLong()), volumes));
             }
             for (SimulatedFiler filer : filers) followAll(filer);
@@ -80,17 +80,17 @@ class ReplicatedHistoryTest {
                 for (SimulatedFiler filer : filers) followAll(filer);
                 for (SimulatedFiler filer : filers) deleteData(filer);
             }
-            for (SimulatedFiler filer : filers) assertThat(filer.digests()).as(what()).isEqualTo(filers.getFirst().digests());
+            for (SimulatedFiler filer : filers) assertThat(filer.digests()).as(describe()).isEqualTo(filers.getFirst().digests());
             Map<EntryPath, List<FileId>> files = filers.getFirst().files();
-            stored.forEach((path, data) -> assertThat(files).as(what()).containsEntry(path, List.of(data)));
-            assertThat(files.keySet().stream().filter(deleted::containsKey)).as("deleted files, " + what()).isEmpty();
-            assertThat(volumes.stream().filter(deleted::containsValue)).as("data of deleted files, " + what()).isEmpty();
-            assertThat(volumes.stream().filter(orphans::containsKey)).as("data of aborted uploads, " + what()).isEmpty();
+            stored.forEach((path, data) -> assertThat(files).as(describe()).containsEntry(path, List.of(data)));
+            assertThat(files.keySet().stream().filter(deleted::containsKey)).as("deleted files, " + describe()).isEmpty();
+            assertThat(volumes.stream().filter(deleted::containsValue)).as("data of deleted files, " + describe()).isEmpty();
+            assertThat(volumes.stream().filter(orphans::containsKey)).as("data of aborted uploads, " + describe()).isEmpty();
             filers.forEach(SimulatedFiler::close);
         }
 
-        private String what() {
-            return seed + String.join("\n", story);
+        private String describe() {
+            return seed + String.join("\n", trace);
         }
 
         private void step(SimulatedFiler filer) throws Exception {
@@ -98,7 +98,7 @@ class ReplicatedHistoryTest {
                 case 0, 1, 2, 3, 4, 5 -> {
                     SimulatedFiler other = filers.get((filers.indexOf(filer) + random.nextInt(1, FILERS)) % FILERS);
                     int messages = random.nextInt(1, 6);
-                    tell(filer, "follows " + filers.indexOf(other) + " for " + messages);
+                    logStep(filer, "follows " + filers.indexOf(other) + " for " + messages);
                     boolean isBusy = random.nextBoolean();
                     filer.follow(other, messages, () -> {
                         if (isBusy) change(other);
@@ -107,14 +107,14 @@ class ReplicatedHistoryTest {
                 case 6, 7 -> deleteData(filer);
                 case 8 -> filer.sync();
                 case 9 -> {
-                    tell(filer, "restarts");
+                    logStep(filer, "restarts");
                     filer.restart(false);
                 }
                 case 10 -> losePower(filer);
-                case 11, 12, 13 -> storeAlone(filer);
-                case 14 -> deleteAlone(filer);
+                case 11, 12, 13 -> storeUncontended(filer);
+                case 14 -> deleteUncontended(filer);
                 case 15 -> {
-                    tell(filer, "aborts an upload");
+                    logStep(filer, "aborts an upload");
                     orphans.put(upload(filer), filer);
                 }
                 case 16 -> filer.finishMoves();
@@ -122,8 +122,8 @@ class ReplicatedHistoryTest {
             }
         }
 
-        private void tell(SimulatedFiler filer, String what) {
-            story.add(filers.indexOf(filer) + " " + what);
+        private void logStep(SimulatedFiler filer, String describe) {
+            trace.add(filers.indexOf(filer) + " " + describe);
         }
 
         private void followAll(SimulatedFiler filer) throws Exception {
@@ -131,22 +131,22 @@ class ReplicatedHistoryTest {
         }
 
         private void deleteData(SimulatedFiler filer) throws Exception {
-            tell(filer, "deletes data");
+            logStep(filer, "deletes data");
             filer.deleteData();
             for (SimulatedFiler each : filers) {
-                each.files().forEach((path, data) -> assertThat(volumes).as(path + " at " + filers.indexOf(each) + ", " + what())
+                each.files().forEach((path, data) -> assertThat(volumes).as(path + " at " + filers.indexOf(each) + ", " + describe())
                         .containsAll(data));
             }
         }
 
         /** Simulates a power loss. Like a real filer, the restarted one catches up before it serves. */
         private void losePower(SimulatedFiler filer) throws Exception {
-            tell(filer, "loses power");
+            logStep(filer, "loses power");
             // Changes that were not replicated to another filer are lost.
             for (EntryPath path : List.copyOf(stored.keySet())) {
-                boolean isElsewhere = false;
-                for (SimulatedFiler other : filers) isElsewhere |= other != filer && other.names.find(path).isPresent();
-                if (!isElsewhere) stored.remove(path);
+                boolean isReplicated = false;
+                for (SimulatedFiler other : filers) isReplicated |= other != filer && other.namespace.find(path).isPresent();
+                if (!isReplicated) stored.remove(path);
             }
             orphans.values().removeIf(filer::equals);
             filer.restart(true);
@@ -160,19 +160,19 @@ class ReplicatedHistoryTest {
             return id;
         }
 
-        private void storeAlone(SimulatedFiler filer) throws Exception {
+        private void storeUncontended(SimulatedFiler filer) throws Exception {
             FileId data = upload(filer);
             EntryPath path = EntryPath.parse("/alone/" + chunks);
-            tell(filer, "stores " + path);
-            filer.names.create(path, file(data), WriteOptions.DEFAULT);
+            logStep(filer, "stores " + path);
+            filer.namespace.create(path, file(data), WriteOptions.DEFAULT);
             stored.put(path, data);
         }
 
-        private void deleteAlone(SimulatedFiler filer) throws Exception {
+        private void deleteUncontended(SimulatedFiler filer) throws Exception {
             for (EntryPath path : new HashSet<>(stored.keySet())) {
-                if (filer.names.find(path).isEmpty()) continue;
-                tell(filer, "deletes " + path);
-                filer.names.delete(path, DeleteOptions.DEFAULT);
+                if (filer.namespace.find(path).isEmpty()) continue;
+                logStep(filer, "deletes " + path);
+                filer.namespace.delete(path, DeleteOptions.DEFAULT);
                 filer.sync();
                 deleted.put(path, stored.remove(path));
                 return;
@@ -186,27 +186,27 @@ class ReplicatedHistoryTest {
             try {
                 switch (random.nextInt(8)) {
                     case 0 -> {
-                        tell(filer, "deletes " + path);
-                        filer.names.delete(path, DeleteOptions.DEFAULT.recursively());
+                        logStep(filer, "deletes " + path);
+                        filer.namespace.delete(path, DeleteOptions.DEFAULT.recursively());
                     }
                     case 1, 2 -> {
-                        tell(filer, "renames " + path + " to " + to);
-                        filer.names.rename(path, to, Origin.HERE);
+                        logStep(filer, "renames " + path + " to " + to);
+                        filer.namespace.rename(path, to, Origin.LOCAL);
                     }
                     case 3 -> {
                         FileChunk more = file(upload(filer)).getChunks(0);
-                        tell(filer, "appends " + more.getFileId() + " to " + path);
-                        filer.names.append(path, List.of(more), WriteOptions.DEFAULT);
+                        logStep(filer, "appends " + more.getFileId() + " to " + path);
+                        filer.namespace.append(path, List.of(more), WriteOptions.DEFAULT);
                     }
                     default -> {
                         Entry file = file(upload(filer));
-                        tell(filer, "writes " + file.getChunks(0).getFileId() + " to " + path);
-                        filer.names.create(path, file, WriteOptions.DEFAULT);
+                        logStep(filer, "writes " + file.getChunks(0).getFileId() + " to " + path);
+                        filer.namespace.create(path, file, WriteOptions.DEFAULT);
                     }
                 }
-            } catch (NamespaceException refused) {
+            } catch (NamespaceException rejected) {
                 // For example, a file would replace a directory.
-                story.add("refused");
+                trace.add("refused");
             }
         }
 

@@ -44,7 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class SimulatedFiler implements AutoCloseable {
     /** Aborts a stream midway. */
-    private static final class Enough extends IOException {
+    private static final class StopStream extends IOException {
         private static final long serialVersionUID = 1;
     }
 
@@ -58,7 +58,7 @@ final class SimulatedFiler implements AutoCloseable {
     private SimulatedDeletions deletions;
     private SteppedThreads moves;
     ChangeLog log;
-    Namespace names;
+    Namespace namespace;
 
     /** A store whose synced state survives a power loss. */
     private final class SyncedStore extends MemoryStore {
@@ -86,11 +86,11 @@ final class SimulatedFiler implements AutoCloseable {
     private void open() throws IOException {
         log = ChangeLog.open(store, () -> Instant.ofEpochMilli(clockMillis.incrementAndGet() + skewMillis), random);
         moves = new SteppedThreads(random);
-        names = Namespace.open(store, log, () -> Instant.ofEpochMilli(clockMillis.get()), new BucketPaths(EntryPath.parse("/buckets")),
+        namespace = Namespace.open(store, log, () -> Instant.ofEpochMilli(clockMillis.get()), new BucketPaths(EntryPath.parse("/buckets")),
                 () -> PathRules.NONE, moves);
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clockMillis.get());
         others = KnownFilers.open(store, log, ticker, true);
-        deletions = new SimulatedDeletions(store, names, log, others, ticker, volumes);
+        deletions = new SimulatedDeletions(store, namespace, log, others, ticker, volumes);
     }
 
     /** Completes pending directory renames. */
@@ -122,7 +122,7 @@ final class SimulatedFiler implements AutoCloseable {
      * @param losesPower whether changes since the last sync are lost
      */
     void restart(boolean losesPower) throws IOException {
-        names.close();
+        namespace.close();
         store = (losesPower ? synced : store).copyTo(new SyncedStore());
         open();
     }
@@ -135,7 +135,7 @@ final class SimulatedFiler implements AutoCloseable {
 
     /** An action that runs while a stream is in progress. */
     @FunctionalInterface
-    interface Meanwhile {
+    interface ConcurrentAction {
         void run() throws IOException;
     }
 
@@ -144,7 +144,7 @@ final class SimulatedFiler implements AutoCloseable {
      *
      * @param meanwhile runs after each message
      */
-    void follow(SimulatedFiler other, int messages, Meanwhile meanwhile) throws IOException, NamespaceException {
+    void follow(SimulatedFiler other, int messages, ConcurrentAction meanwhile) throws IOException, NamespaceException {
         ByteString key = PeerFollower.positionKey(other.log.signature());
         LogPosition since = PeerFollower.position(store, other.log.signature());
         FollowRequest request = FollowRequest.newBuilder().setSignature(log.signature())
@@ -156,15 +156,15 @@ final class SimulatedFiler implements AutoCloseable {
         Ticker ticker = () -> TimeUnit.SECONDS.toNanos(seconds.addAndGet(100));
         List<PathStates> sent = new ArrayList<>();
         try {
-            new StateStream(new StateStream.Source(other.names, other.log, other.store, other.others, ticker), request, message -> {
+            new StateStream(new StateStream.Source(other.namespace, other.log, other.store, other.others, ticker), request, message -> {
                 sent.add(message);
-                if (message.getComplete() || sent.size() == messages) throw new Enough();
+                if (message.getComplete() || sent.size() == messages) throw new StopStream();
                 meanwhile.run();
                 // A stream cannot complete until the renames have finished.
                 if (message.getStatesCount() == 0 || random.nextBoolean()) other.finishMoves();
             }).run(() -> false);
-        } catch (Enough stopped) {
-            ReceivedStates states = new ReceivedStates(names, others, () -> new SteppedThreads(random));
+        } catch (StopStream stopped) {
+            ReceivedStates states = new ReceivedStates(namespace, others, () -> new SteppedThreads(random));
             List<EntryPath> changed = new ArrayList<>();
             for (PathStates message : sent) {
                 for (PathState state : message.getStatesList()) changed.add(EntryPath.parse(state.getPath()));
@@ -184,7 +184,7 @@ final class SimulatedFiler implements AutoCloseable {
     /** Returns all files, mapped to the ids of their data. */
     Map<EntryPath, List<FileId>> files() throws IOException, NamespaceException {
         Map<EntryPath, List<FileId>> files = new HashMap<>();
-        names.walk(EntryPath.ROOT, new TreeVisitor() {
+        namespace.walk(EntryPath.ROOT, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) {
                 List<FileId> data = new ArrayList<>();
@@ -201,12 +201,12 @@ final class SimulatedFiler implements AutoCloseable {
 
     Map<String, DirectoryDigest> digests() throws IOException, NamespaceException {
         Map<String, DirectoryDigest> all = new HashMap<>();
-        new Digests(names).of(EntryPath.ROOT, digest -> all.put(digest.getDirectory(), digest));
+        new Digests(namespace).of(EntryPath.ROOT, digest -> all.put(digest.getDirectory(), digest));
         return all;
     }
 
     @Override
     public void close() {
-        names.close();
+        namespace.close();
     }
 }

@@ -34,11 +34,11 @@ class StateStreamTest {
 
     /** Runs a hook whenever a stream is about to check for more changes. */
     private static final class BusyStore extends MemoryStore {
-        private Runnable meanwhile = () -> { };
+        private Runnable hook = () -> { };
 
         @Override
         public Optional<ByteString> value(ByteString key) {
-            if (key.equals(PeerFollower.positionKey(FOLLOWER))) meanwhile.run();
+            if (key.equals(PeerFollower.positionKey(FOLLOWER))) hook.run();
             return super.value(key);
         }
     }
@@ -46,24 +46,24 @@ class StateStreamTest {
     private final BusyStore store = new BusyStore();
     private final List<PathStates> sent = new ArrayList<>();
     private ChangeLog log;
-    private Namespace names;
+    private Namespace namespace;
 
     @BeforeEach
     void open() throws IOException {
         log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        names = Namespace.open(store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
+        namespace = Namespace.open(store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
     }
 
     @AfterEach
     void close() {
-        names.close();
+        namespace.close();
     }
 
     /** Otherwise a starting filer would wait forever. */
     @Test
-    void aStreamCatchesUpWhileSomebodyWritesAllTheTime() throws Exception {
+    void catchesUpUnderContinuousWrites() throws Exception {
         create("/before");
-        store.meanwhile = () -> create("/file" + sent.size());
+        store.hook = () -> create("/file" + sent.size());
         follow(() -> sent.size() >= MESSAGES);
         assertThat(sent).noneMatch(PathStates::getComplete);
         assertThat(sent.getFirst().getCaughtUp()).as("during the initial copy").isFalse();
@@ -73,22 +73,22 @@ class StateStreamTest {
 
     /** A client that copies the metadata times out on a long silence, and scanning a month of events is slow. */
     @Test
-    void somethingComesWhileEventsAreReadThatNobodyNeeds() throws Exception {
+    void sendsKeepalivesWhileSkippingEvents() throws Exception {
         for (int i = 0; i < EVENTS; i++) create("/file");
         follow(() -> true);
         assertThat(sent).hasSizeGreaterThan(2);
         assertThat(sent.stream().mapToInt(PathStates::getStatesCount).sum()).isOne();
     }
 
-    private void follow(BooleanSupplier isOver) throws Exception {
+    private void follow(BooleanSupplier isDone) throws Exception {
         KnownFilers others = KnownFilers.open(store, log, Ticker.system(), true);
         FollowRequest request = FollowRequest.newBuilder().setSignature(FOLLOWER).build();
-        new StateStream(new StateStream.Source(names, log, store, others, Ticker.system()), request, sent::add).run(isOver);
+        new StateStream(new StateStream.Source(namespace, log, store, others, Ticker.system()), request, sent::add).run(isDone);
     }
 
     private void create(String path) {
         try {
-            names.create(EntryPath.parse(path), Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+            namespace.create(EntryPath.parse(path), Entry.getDefaultInstance(), WriteOptions.DEFAULT);
         } catch (IOException | NamespaceException failed) {
             throw new AssertionError(failed);
         }

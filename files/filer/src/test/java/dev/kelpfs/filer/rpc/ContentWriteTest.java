@@ -60,37 +60,37 @@ class ContentWriteTest {
 
     /** Regression test: the piece was split in two, and only the first part was added to the file. */
     @Test
-    void aPieceStaysWholeWhileTheMemoryForUploadsIsFull() throws Exception {
+    void pieceIsNotSplitWhenUploadMemoryIsFull() throws Exception {
         ChunkMemory memory = new ChunkMemory(128 << 10);
         Chunks chunks = new Chunks();
         ChunkWriter writer = new ChunkWriter(chunks, memory, Runnable::run, new SecureRandom());
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         PathPlacement placement = new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
-        CountDownLatch begun = new CountDownLatch(1);
-        CountDownLatch over = new CountDownLatch(1);
-        FutureTask<?> other = new FutureTask<>(() -> writer.write(waiting(begun, over), WritePlan.of(Placement.DEFAULT, 1)));
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch done = new CountDownLatch(1);
+        FutureTask<?> other = new FutureTask<>(() -> writer.write(blockingStream(started, done), WritePlan.of(Placement.DEFAULT, 1)));
         Thread.ofVirtual().start(other);
-        try (KelpClient nobody = KelpClient.connect(ClientOptions.of(List.of(ServerAddress.parse("localhost:1"))));
-                Namespace names = Namespace.open(
+        try (KelpClient unusedClient = KelpClient.connect(ClientOptions.of(List.of(ServerAddress.parse("localhost:1"))));
+                Namespace namespace = Namespace.open(
                         store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
             FilerService.Parts parts = new FilerService.Parts(
-                    store, log, names, new ManifestWriter(names, writer, placement, false), null, nobody, () -> PathRules.NONE, null,
+                    store, log, namespace, new ManifestWriter(namespace, writer, placement, false), null, unusedClient, () -> PathRules.NONE, null,
                     DefaultPlacement.NONE, 1, GetFilerConfigurationResponse.getDefaultInstance(), () -> "", InstantSource.system(),
                     Ticker.system(), Runnable::run, () -> false);
             EntriesService service = new EntriesService(parts, new FileWriter(
-                    writer, names, placement, new FileWriter.Settings(4 << 20, 0, false), InstantSource.system()));
-            names.create(PATH, Entry.newBuilder().putExtended("Kelp-Writer", ByteString.copyFromUtf8("me")).build(), WriteOptions.DEFAULT);
+                    writer, namespace, placement, new FileWriter.Settings(4 << 20, 0, false), InstantSource.system()));
+            namespace.create(PATH, Entry.newBuilder().putExtended("Kelp-Writer", ByteString.copyFromUtf8("me")).build(), WriteOptions.DEFAULT);
             byte[] content = new Seed(1).bytes(200 << 10);
-            begun.await();
-            Answer answer = new Answer();
+            started.await();
+            OutcomeObserver observer = new OutcomeObserver();
             service.write(ContentWrite.newBuilder().setPath(PATH.toString()).setWriter(ByteString.copyFromUtf8("me"))
-                    .setPiece(ContentPiece.newBuilder().setContent(ByteString.copyFrom(content))).build(), answer);
-            assertThat(answer.outcome.get().getStored().getSize()).isEqualTo(content.length);
-            assertThat(names.find(PATH).orElseThrow().getChunksList()).hasSize(1);
+                    .setPiece(ContentPiece.newBuilder().setContent(ByteString.copyFrom(content))).build(), observer);
+            assertThat(observer.outcome.get().getStored().getSize()).isEqualTo(content.length);
+            assertThat(namespace.find(PATH).orElseThrow().getChunksList()).hasSize(1);
             assertThat(chunks.stored.values()).containsExactly(content);
         } finally {
-            over.countDown();
+            done.countDown();
             other.get();
         }
     }
@@ -126,13 +126,13 @@ class ContentWriteTest {
     }
 
     /** Returns the stream of another upload, which blocks while holding half of the memory. */
-    private static InputStream waiting(CountDownLatch begun, CountDownLatch over) {
+    private static InputStream blockingStream(CountDownLatch started, CountDownLatch done) {
         return new InputStream() {
             @Override
             public int read() throws IOException {
-                begun.countDown();
+                started.countDown();
                 try {
-                    over.await();
+                    done.await();
                 } catch (InterruptedException interrupted) {
                     throw new InterruptedIOException("interrupted");
                 }
@@ -141,7 +141,7 @@ class ContentWriteTest {
         };
     }
 
-    private static final class Answer implements StreamObserver<EntryOutcome> {
+    private static final class OutcomeObserver implements StreamObserver<EntryOutcome> {
         final CompletableFuture<EntryOutcome> outcome = new CompletableFuture<>();
 
         @Override

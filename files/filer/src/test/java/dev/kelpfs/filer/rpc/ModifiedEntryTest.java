@@ -21,7 +21,7 @@ class ModifiedEntryTest {
     }
 
     @Test
-    void whatIsAppendedGoesBehindWhatOthersHaveAppended() throws Exception {
+    void appendsAfterConcurrentAppends() throws Exception {
         Entry changed = ModifiedEntry.of(FILE, EntryModification.newBuilder().setInode(9).setAppendedAt(100).build(),
                 List.of(chunk("1,03", 100, 20, 55), chunk("1,04", 120, 5, 55)));
         assertThat(changed.getChunksList().subList(2, 4)).extracting(FileChunk::getOffset).containsExactly(150L, 170L);
@@ -29,13 +29,13 @@ class ModifiedEntryTest {
     }
 
     @Test
-    void newDataCountsMoreWhateverTheClockOfItsWriter() throws Exception {
+    void newDataWinsRegardlessOfWriterClock() throws Exception {
         Entry changed = ModifiedEntry.of(FILE, EntryModification.getDefaultInstance(), List.of(chunk("1,03", 0, 10, 1)));
         assertThat(changed.getChunks(2).getModifiedTsNs()).isEqualTo(61);
     }
 
     @Test
-    void aFileIsCutBeforeItGetsData() throws Exception {
+    void truncatesBeforeAddingChunks() throws Exception {
         Entry changed = ModifiedEntry.of(
                 FILE, EntryModification.newBuilder().setCutTo(30).setLeastSize(40).build(), List.of(chunk("1,03", 30, 2, 99)));
         assertThat(changed.getChunksList()).containsExactly(chunk("1,01", 0, 30, 50), chunk("1,03", 30, 2, 99));
@@ -43,7 +43,7 @@ class ModifiedEntryTest {
     }
 
     @Test
-    void whatIsNotNamedStays() throws Exception {
+    void preservesUnspecifiedAttributes() throws Exception {
         Entry changed = ModifiedEntry.of(FILE, EntryModification.newBuilder().setFileMode(0600).setModifiedNs(-1).build(), List.of());
         assertThat(changed.getAttributes()).isEqualTo(
                 FILE.getAttributes().toBuilder().setFileMode(0600).setMtime(-1).setMtimeNs(999_999_999).build());
@@ -51,7 +51,7 @@ class ModifiedEntryTest {
     }
 
     @Test
-    void anotherFileInItsPlaceStays() {
+    void rejectsInodeMismatch() {
         assertThatThrownBy(() -> ModifiedEntry.of(FILE, EntryModification.newBuilder().setInode(8).build(), List.of()))
                 .isInstanceOf(NamespaceException.class).hasMessageContaining("now refers to a different file");
     }

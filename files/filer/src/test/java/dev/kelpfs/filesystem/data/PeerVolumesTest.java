@@ -32,19 +32,19 @@ import org.junit.jupiter.api.Test;
 /** Tests a filer whose volume server runs in another process. */
 class PeerVolumesTest {
     @Test
-    void chunksAreStoredAndReadOverKeptConnections() throws Exception {
+    void storesAndReadsChunksOverPooledConnections() throws Exception {
         try (TestDirectory directory = TestDirectory.create("peer-volumes"); FilerCluster cluster = FilerCluster.start(directory);
                 KelpClient client = KelpClient.connect(ClientOptions.of(cluster.master()));
                 PeerClient connections = new PeerClient(cluster.http(), Ticker.system(), "", PeerHttpSettings.PLAIN)) {
             PeerVolumes volumes = new PeerVolumes(
                     client, connections, new AccessControl(SecuritySettings.OPEN, InstantSource.system()), Ticker.system());
             byte[] content = new Seed(1).bytes(100_000);
-            ByteArrayOutputStream packed = new ByteArrayOutputStream();
-            try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+            ByteArrayOutputStream gzipped = new ByteArrayOutputStream();
+            try (GZIPOutputStream gzip = new GZIPOutputStream(gzipped)) {
                 gzip.write(content);
             }
             for (StoredForm chunk : new StoredForm[] {
-                new StoredForm(content, false, false), new StoredForm(packed.toByteArray(), true, true)}) {
+                new StoredForm(content, false, false), new StoredForm(gzipped.toByteArray(), true, true)}) {
                 Assignment id = client.assign(Placement.DEFAULT, 1);
                 assertThat(volumes.open(id.id(), 0, 10)).as("nothing is stored yet").isEmpty();
                 assertThat(volumes.store(id, chunk)).isTrue();
@@ -54,7 +54,7 @@ class PeerVolumesTest {
                 assertThat(volumes.open(id.id(), 0, 10 << 20)).as("large reads are left to the client library").isEmpty();
             }
 
-            Server filer = cluster.filerAlone("alone", UnaryOperator.identity());
+            Server filer = cluster.standaloneFiler("alone", UnaryOperator.identity());
             String address = filer.address().http();
             for (int bytes : new int[] {1, 100_000, 9 << 20}) {
                 byte[] file = new Seed(bytes).bytes(bytes);
@@ -74,12 +74,12 @@ class PeerVolumesTest {
             assertThat(RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0]).status()).isEqualTo(200);
             cluster.stopVolumes();
             for (String target : List.of("/small", proxied)) {
-                RawHttpClient.RawResponse answer = RawHttpClient.send(address, "GET", target, Map.of(), new byte[0]);
-                assertThat(answer.status()).as(answer.text()).isEqualTo(503);
-                assertThat(answer.headers()).containsKey("retry-after");
-                assertThat(answer.text()).contains("currently unreachable").doesNotContain("127.0.0.1");
+                RawHttpClient.RawResponse response = RawHttpClient.send(address, "GET", target, Map.of(), new byte[0]);
+                assertThat(response.status()).as(response.text()).isEqualTo(503);
+                assertThat(response.headers()).containsKey("retry-after");
+                assertThat(response.text()).contains("currently unreachable").doesNotContain("127.0.0.1");
             }
-            Await.until("the filer reports that it is not ready", Await.LONGEST,
+            Await.until("the filer reports that it is not ready", Await.MAX_TIMEOUT,
                     () -> RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0]).status() == 503);
             assertThat(RawHttpClient.send(address, "GET", "/healthz", Map.of(), new byte[0]).status()).isEqualTo(200);
         }

@@ -20,10 +20,10 @@ public final class SimulatedDeletions {
     private final Set<FileId> volumes;
     private final DataDeletions deletions;
 
-    public SimulatedDeletions(EntryStore store, Namespace names, ChangeLog log, KnownFilers others, Ticker ticker, Set<FileId> volumes) {
+    public SimulatedDeletions(EntryStore store, Namespace namespace, ChangeLog log, KnownFilers others, Ticker ticker, Set<FileId> volumes) {
         this.volumes = volumes;
         this.deletions = new DataDeletions(
-                store, log, others, new ReferencedChunkCheck(names, log, others), this::delete,
+                store, log, others, new ReferencedChunkCheck(namespace, log, others), this::delete,
                 new ReadsInProgress(), EntryPath.parse("/buckets"), ticker);
     }
 

@@ -41,20 +41,20 @@ import java.util.stream.Collectors;
  * @param store the signature of the local metadata store
  * @param defaultCollection the collection for files with no bucket or rule; may be empty
  */
-public record ClusterData(KelpClient masters, String group, int store, String usual, ChunkStore chunks, PathPlacement placement)
+public record ClusterData(KelpClient masters, String group, int store, String defaultCollection, ChunkStore chunks, PathPlacement placement)
         implements StoredData {
     private static final String EVERY_GROUP = "*";
 
     @Override
-    public boolean isUsual(String collection) {
-        return usual.equals(collection);
+    public boolean isDefaultCollection(String collection) {
+        return defaultCollection.equals(collection);
     }
 
     @Override
-    public boolean isOnlyOfThisFiler() {
+    public boolean isSoleNamespace() {
         try {
-            List<KnownNames> remembered = masters.filers();
-            if (!remembered.isEmpty()) return remembered.stream().allMatch(names -> isOfThisFiler(names.getFiler()));
+            List<KnownNames> registered = masters.filers();
+            if (!registered.isEmpty()) return registered.stream().allMatch(names -> sharesNamespace(names.getFiler()));
             // With the calls in this order, a filer that joins in between counts as foreign.
             Set<String> known = filers(group);
             return known.containsAll(filers(EVERY_GROUP));
@@ -67,20 +67,20 @@ public record ClusterData(KelpClient masters, String group, int store, String us
      * Returns whether a filer shares this namespace. Filers in a group replicate from each other; one without a group
      * is standalone, even alongside SeaweedFS filers.
      */
-    private boolean isOfThisFiler(RegisteredFiler other) {
+    private boolean sharesNamespace(RegisteredFiler other) {
         return other.getStore() == store || (!group.isEmpty() && other.getGroup().equals(group));
     }
 
-    private Set<String> filers(String ofGroup) throws IOException {
-        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(ofGroup).build();
-        return masters.ask("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
+    private Set<String> filers(String filerGroup) throws IOException {
+        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(filerGroup).build();
+        return masters.callLeader("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
                 .map(ClusterNode::getAddress).collect(Collectors.toSet());
     }
 
     @Override
     public long files(String collection) throws IOException {
         CollectionListRequest all = CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();
-        boolean isKnown = masters.ask("collection listing", master -> master.collectionList(all)).getCollectionsList().stream()
+        boolean isKnown = masters.callLeader("collection listing", master -> master.collectionList(all)).getCollectionsList().stream()
                 .anyMatch(known -> known.getName().equals(collection));
         return isKnown ? count(collection) : 0;
     }
@@ -103,7 +103,7 @@ public record ClusterData(KelpClient masters, String group, int store, String us
     }
 
     private List<DiskInfo> disks() throws IOException {
-        return masters.ask("volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance())).getTopologyInfo()
+        return masters.callLeader("volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance())).getTopologyInfo()
                 .getDataCenterInfosList().stream().map(DataCenterInfo::getRackInfosList).flatMap(List::stream)
                 .map(RackInfo::getDataNodeInfosList).flatMap(List::stream)
                 .map(DataNodeInfo::getDiskInfosMap).flatMap(disks -> disks.values().stream()).toList();

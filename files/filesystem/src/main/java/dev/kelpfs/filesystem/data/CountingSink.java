@@ -59,8 +59,8 @@ final class CountingSink implements BodySink {
     }
 
     @Override
-    public boolean takesFiles() {
-        return sink.takesFiles();
+    public boolean acceptsFiles() {
+        return sink.acceptsFiles();
     }
 
     @Override

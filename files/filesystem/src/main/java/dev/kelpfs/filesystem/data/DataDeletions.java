@@ -32,14 +32,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDeletions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDeletions.class);
-    private static final int RECORDS_AT_ONCE = 1000;
-    private static final int CHUNKS_AT_ONCE = 10_000;
-    private static final Duration COLLECTING = Duration.ofSeconds(1);
+    private static final int MAX_BATCH_RECORDS = 1000;
+    private static final int MAX_BATCH_CHUNKS = 10_000;
+    private static final Duration LINGER = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
     /** Maximum time that deleted data is retained for an in-progress download. */
-    private static final long LONGEST_READ_NANOS = Duration.ofHours(1).toNanos();
+    private static final long MAX_READ_NANOS = Duration.ofHours(1).toNanos();
 
     private final EntryStore store;
     private final ChangeLog log;
@@ -48,16 +48,16 @@ public final class DataDeletions implements AutoCloseable {
     private final EntryPath buckets;
     private final Ticker ticker;
     private final Thread thread = Thread.ofVirtual().name("kelp-filer-deletions").unstarted(this::run);
-    private final KnownFilers others;
-    private final ReferencedChunkCheck needed;
+    private final KnownFilers knownFilers;
+    private final ReferencedChunkCheck referenceCheck;
     /** Number of the last record attempted. */
     private long position;
     /** Number of the last record scanned for a collection deletion. */
     private long searched;
     /** Whether some deletions failed. They are retried at {@link #retryAtNanos}. */
-    private boolean hasLeftovers;
-    private long againNanos;
-    private Duration pause = FIRST_PAUSE;
+    private boolean hasFailures;
+    private long retryAtNanos;
+    private Duration backoff = INITIAL_BACKOFF;
 
     /** Records that are processed together, with their numbers. */
     private record Batch(List<Long> numbers, List<DataDeletion> deletions) {
@@ -73,7 +73,7 @@ public final class DataDeletions implements AutoCloseable {
         boolean add(long number, DataDeletion deletion) {
             numbers.add(number);
             deletions.add(deletion);
-            return numbers.size() < RECORDS_AT_ONCE && deletions.stream().mapToInt(DataDeletion::getChunksCount).sum() < CHUNKS_AT_ONCE;
+            return numbers.size() < MAX_BATCH_RECORDS && deletions.stream().mapToInt(DataDeletion::getChunksCount).sum() < MAX_BATCH_CHUNKS;
         }
     }
 
@@ -89,11 +89,11 @@ public final class DataDeletions implements AutoCloseable {
     }
 
     DataDeletions(
-            EntryStore store, ChangeLog log, KnownFilers others, ReferencedChunkCheck needed, Servers servers, ReadsInProgress reads,
+            EntryStore store, ChangeLog log, KnownFilers knownFilers, ReferencedChunkCheck referenceCheck, Servers servers, ReadsInProgress reads,
             EntryPath buckets, Ticker ticker) {
         this.buckets = buckets;
-        this.others = others;
-        this.needed = needed;
+        this.knownFilers = knownFilers;
+        this.referenceCheck = referenceCheck;
         this.store = store;
         this.log = log;
         this.servers = servers;
@@ -109,18 +109,18 @@ public final class DataDeletions implements AutoCloseable {
      * @param buckets the parent directory of all buckets
      */
     public static DataDeletions start(
-            EntryStore store, Namespace names, ChangeLog log, KnownFilers others, KelpClient client, Optional<LocalVolumes> local,
+            EntryStore store, Namespace namespace, ChangeLog log, KnownFilers knownFilers, KelpClient client, Optional<LocalVolumes> local,
             ChunkManifests manifests, ReadsInProgress reads, EntryPath buckets, Ticker ticker) throws IOException {
         DataDeletions deletions = new DataDeletions(
-                store, log, others, new ReferencedChunkCheck(names, log, others), new DataServers(client, local, manifests)::delete,
+                store, log, knownFilers, new ReferencedChunkCheck(namespace, log, knownFilers), new DataServers(client, local, manifests)::delete,
                 reads, buckets, ticker);
-        Set<String> left = new HashSet<>();
+        Set<String> pendingCollections = new HashSet<>();
         store.read(Journal.DELETIONS, 0, record -> {
-            left.add(deletion(record).getCollection());
+            pendingCollections.add(deletion(record).getCollection());
             return true;
         });
-        left.remove("");
-        log.droppedCollections().follow(left);
+        pendingCollections.remove("");
+        log.droppedCollections().follow(pendingCollections);
         deletions.thread.start();
         return deletions;
     }
@@ -129,15 +129,15 @@ public final class DataDeletions implements AutoCloseable {
         try {
             while (!Thread.interrupted()) {
                 long before = log.latestNanos();
-                if (hasLeftovers && ticker.nanos() - againNanos >= 0) {
+                if (hasFailures && ticker.nanos() - retryAtNanos >= 0) {
                     position = 0;
-                    hasLeftovers = false;
+                    hasFailures = false;
                 }
                 if (deleteBatch()) continue;
-                if (!hasLeftovers) pause = FIRST_PAUSE;
-                log.awaitAfter(before, hasLeftovers ? Duration.ofNanos(Math.max(0, againNanos - ticker.nanos())) : pause);
+                if (!hasFailures) backoff = INITIAL_BACKOFF;
+                log.awaitAfter(before, hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : backoff);
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
-                if (hasLeftovers || log.droppedCollections().isEmpty()) Thread.sleep(COLLECTING);
+                if (hasFailures || log.droppedCollections().isEmpty()) Thread.sleep(LINGER);
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
@@ -153,14 +153,14 @@ public final class DataDeletions implements AutoCloseable {
         try {
             Batch collections = collections();
             if (!collections.numbers.isEmpty()) return delete(collections);
-            long deletable = others.deletableNanos();
+            long deletable = knownFilers.deletableNanos();
             log.discardUploads(deletable);
             Batch due = due(deletable);
             if (due.numbers.isEmpty()) return false;
             position = due.numbers.getLast();
             return delete(due);
         } catch (IOException failed) {
-            tryAgainLater(String.valueOf(failed.getMessage()));
+            scheduleRetry(String.valueOf(failed.getMessage()));
             return false;
         }
     }
@@ -173,13 +173,13 @@ public final class DataDeletions implements AutoCloseable {
             long number = batch.numbers.get(i);
             if (problems.get(i).isPresent()) continue;
             done.addToJournal(new StoreChange.Remove(Journal.DELETIONS, number, number));
-            needed.deleted(batch.deletions.get(i), done);
+            referenceCheck.deleted(batch.deletions.get(i), done);
         }
         log.commit(done);
         for (int i = 0; i < batch.numbers.size(); i++) {
             if (problems.get(i).isEmpty()) log.droppedCollections().deleted(batch.deletions.get(i).getCollection());
         }
-        problems.stream().flatMap(Optional::stream).findFirst().ifPresent(this::tryAgainLater);
+        problems.stream().flatMap(Optional::stream).findFirst().ifPresent(this::scheduleRetry);
         return true;
     }
 
@@ -195,30 +195,30 @@ public final class DataDeletions implements AutoCloseable {
         return safe;
     }
 
-    private void tryAgainLater(String reason) {
-        if (hasLeftovers) return;
-        hasLeftovers = true;
-        againNanos = ticker.nanos() + pause.toNanos();
-        LOG.warn("failed to delete some unused data; retrying in {} s: {}", pause.toSeconds(), reason);
-        Duration longer = pause.plus(pause);
-        pause = longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE;
+    private void scheduleRetry(String reason) {
+        if (hasFailures) return;
+        hasFailures = true;
+        retryAtNanos = ticker.nanos() + backoff.toNanos();
+        LOG.warn("failed to delete some unused data; retrying in {} s: {}", backoff.toSeconds(), reason);
+        Duration longer = backoff.plus(backoff);
+        backoff = longer.compareTo(MAX_BACKOFF) < 0 ? longer : MAX_BACKOFF;
     }
 
     /** Returns the next records up to the given position, with any chunks that are referenced again marked as kept. */
     private Batch due(long deletable) throws IOException {
-        Batch noted = new Batch();
-        store.read(Journal.DELETIONS, position, record -> record.number() <= deletable && noted.add(record.number(), deletion(record)));
+        Batch pending = new Batch();
+        store.read(Journal.DELETIONS, position, record -> record.number() <= deletable && pending.add(record.number(), deletion(record)));
         Batch due = new Batch();
-        if (noted.numbers.isEmpty() || !needed.begin(deletable)) return due;
-        for (int i = 0; i < noted.numbers.size(); i++) {
-            boolean isRecent = log.latestNanos() - noted.numbers.get(i) < LONGEST_READ_NANOS;
-            if (isRecent && reads.includeAny(noted.deletions.get(i).getChunksList())) {
-                tryAgainLater("a deleted file is still being read");
+        if (pending.numbers.isEmpty() || !referenceCheck.begin(deletable)) return due;
+        for (int i = 0; i < pending.numbers.size(); i++) {
+            boolean isRecent = log.latestNanos() - pending.numbers.get(i) < MAX_READ_NANOS;
+            if (isRecent && reads.isReadingAny(pending.deletions.get(i).getChunksList())) {
+                scheduleRetry("a deleted file is still being read");
                 continue;
             }
-            Optional<DataDeletion> checked = needed.check(noted.deletions.get(i));
+            Optional<DataDeletion> checked = referenceCheck.check(pending.deletions.get(i));
             if (checked.isEmpty()) break;
-            due.add(noted.numbers.get(i), checked.get());
+            due.add(pending.numbers.get(i), checked.get());
         }
         return due;
     }
@@ -240,8 +240,8 @@ public final class DataDeletions implements AutoCloseable {
     private static DataDeletion deletion(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes());
-        } catch (InvalidProtocolBufferException damaged) {
-            LOG.error("dropping corrupt record {} from the deletion journal; its data will not be deleted", record.number(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            LOG.error("dropping corrupt record {} from the deletion journal; its data will not be deleted", record.number(), corrupt);
             return DataDeletion.getDefaultInstance();
         }
     }

@@ -95,7 +95,7 @@ final class DataServers {
 
     private void deleteCollection(String name) throws IOException {
         CollectionDeleteRequest request = CollectionDeleteRequest.newBuilder().setName(name).build();
-        client.ask("deletion of collection " + name, master -> master.collectionDelete(request));
+        client.callLeader("deletion of collection " + name, master -> master.collectionDelete(request));
         LOG.info("deleted collection {} along with its bucket", name);
     }
 
@@ -105,11 +105,11 @@ final class DataServers {
         for (int i = 0; i < plans.size(); i++) {
             if (problems.get(i).isEmpty()) ids.addAll(part.apply(plans.get(i)));
         }
-        Map<FileId, String> left = deleteAll(ids);
-        if (left.isEmpty()) return;
+        Map<FileId, String> remaining = deleteAll(ids);
+        if (remaining.isEmpty()) return;
         for (int i = 0; i < plans.size(); i++) {
-            if (problems.get(i).isPresent() || Collections.disjoint(part.apply(plans.get(i)), left.keySet())) continue;
-            problems.set(i, part.apply(plans.get(i)).stream().filter(left::containsKey).findAny().map(left::get));
+            if (problems.get(i).isPresent() || Collections.disjoint(part.apply(plans.get(i)), remaining.keySet())) continue;
+            problems.set(i, part.apply(plans.get(i)).stream().filter(remaining::containsKey).findAny().map(remaining::get));
         }
     }
 
@@ -119,16 +119,16 @@ final class DataServers {
      * @return the files that may still exist, with the reasons
      */
     private Map<FileId, String> deleteAll(Collection<FileId> ids) {
-        Map<FileId, String> left = new HashMap<>();
-        Collection<FileId> others = local.isPresent() ? local.get().delete(ids) : ids;
-        if (others.isEmpty()) return left;
+        Map<FileId, String> remaining = new HashMap<>();
+        Collection<FileId> remote = local.isPresent() ? local.get().delete(ids) : ids;
+        if (remote.isEmpty()) return remaining;
         try {
-            for (DeleteOutcome outcome : client.deleteAll(others)) {
-                if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason)) left.put(id, "chunk " + id + ": " + reason);
+            for (DeleteOutcome outcome : client.deleteAll(remote)) {
+                if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason)) remaining.put(id, "chunk " + id + ": " + reason);
             }
         } catch (IOException unreachable) {
-            others.forEach(id -> left.put(id, String.valueOf(unreachable.getMessage())));
+            remote.forEach(id -> remaining.put(id, String.valueOf(unreachable.getMessage())));
         }
-        return left;
+        return remaining;
     }
 }

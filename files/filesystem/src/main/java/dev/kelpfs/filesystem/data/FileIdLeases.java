@@ -32,10 +32,10 @@ public final class FileIdLeases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileIdLeases.class);
     /** For larger chunks, the master request is cheap compared to storing them, and their volumes fill up sooner. */
     private static final int SMALL_BYTES = 256 << 10;
-    private static final int MAX_GROUP = 1024;
+    private static final int MAX_BATCH_SIZE = 1024;
     private static final int MAX_PLACEMENTS = 256;
     /** Kept short because a volume may fill up or move in the meantime. */
-    private static final Duration LIFE = Duration.ofSeconds(10);
+    private static final Duration LEASE_TTL = Duration.ofSeconds(10);
 
     private final KelpClient client;
     private final ChangeLog log;
@@ -77,26 +77,26 @@ public final class FileIdLeases implements AutoCloseable {
     Assignment next(Placement placement, int bytes) throws IOException {
         if (bytes > SMALL_BYTES) return reserve(placement, 1).getFirst();
         if (leases.size() >= MAX_PLACEMENTS && !leases.containsKey(placement)) close();
-        Lease lease = leases.computeIfAbsent(placement, same -> new Lease());
+        Lease lease = leases.computeIfAbsent(placement, unused -> new Lease());
         if (lease.hasTokens) {
             // Do not hold the lock, or every upload would wait for the requests of all the others.
             Assignment single = reserve(placement, 1).getFirst();
             lease.hasTokens = !single.token().isEmpty();
             return single;
         }
-        long askedNanos = ticker.nanos();
+        long requestNanos = ticker.nanos();
         lease.lock.lock();
         try {
             // The lease was released in the meantime, or turned out to need tokens.
             if (leases.get(placement) != lease || lease.hasTokens) return reserve(placement, 1).getFirst();
-            if (lease.failure != null && lease.failedNanos - askedNanos > 0) throw lease.failure;
-            boolean isOld = ticker.since(lease.startNanos).compareTo(LIFE) > 0;
-            if (isOld) release(lease);
+            if (lease.failure != null && lease.failedNanos - requestNanos > 0) throw lease.failure;
+            boolean isExpired = ticker.since(lease.startNanos).compareTo(LEASE_TTL) > 0;
+            if (isExpired) release(lease);
             if (lease.ids.isEmpty()) {
                 // Each thread waiting for the lock needs an id. With doubling alone, 64 waiters would need seven
                 // requests.
                 long needed = 1L + lease.lock.getQueueLength();
-                lease.group = Math.clamp(Math.max(isOld ? 1 : 2L * lease.group, needed), 1, MAX_GROUP);
+                lease.group = Math.clamp(Math.max(isExpired ? 1 : 2L * lease.group, needed), 1, MAX_BATCH_SIZE);
                 fill(lease, placement);
             }
             return lease.ids.poll();

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkWriter;
 import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WritePlan;
-import dev.kelpfs.chunks.WriteTerms;
-import dev.kelpfs.chunks.WriteTerms.Inlining;
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.chunks.WriteSpec.Inlining;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ttl;
@@ -25,7 +25,7 @@ import java.util.List;
  */
 public final class FileWriter {
     /** Configuration files are stored inline in their entries, so that they can be read without volume servers. */
-    private static final EntryPath CONFIGURATION = EntryPath.parse("/etc");
+    private static final EntryPath CONFIG_DIRECTORY = EntryPath.parse("/etc");
 
     /**
      * The defaults for paths without rules.
@@ -37,14 +37,14 @@ public final class FileWriter {
     public record Settings(int chunkBytes, int inlineBelowBytes, boolean encryptsData) {}
 
     private final ChunkWriter chunks;
-    private final Namespace names;
+    private final Namespace namespace;
     private final PathPlacement placement;
     private final Settings settings;
     private final InstantSource clock;
 
-    public FileWriter(ChunkWriter chunks, Namespace names, PathPlacement placement, Settings settings, InstantSource clock) {
+    public FileWriter(ChunkWriter chunks, Namespace namespace, PathPlacement placement, Settings settings, InstantSource clock) {
         this.chunks = chunks;
-        this.names = names;
+        this.namespace = namespace;
         this.placement = placement;
         this.settings = settings;
         this.clock = clock;
@@ -53,7 +53,7 @@ public final class FileWriter {
     /** Returns a writer for the same files that encrypts their data. */
     public FileWriter encrypting() {
         Settings encrypted = new Settings(settings.chunkBytes, settings.inlineBelowBytes, true);
-        return new FileWriter(chunks, names, placement, encrypted, clock);
+        return new FileWriter(chunks, namespace, placement, encrypted, clock);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class FileWriter {
      * @throws IOException if reading the stream or storing the content or entry fails
      */
     public <P, T, X extends Exception> T write(
-            EntryPath path, InputStream in, WriteTerms terms, ContentCommit.Preparation<P> preparation, ContentCommit.Step<P, T, X> step)
+            EntryPath path, InputStream in, WriteSpec terms, ContentCommit.Preparation<P> preparation, ContentCommit.Step<P, T, X> step)
             throws X, IOException {
         return chunks.write(in, plan(path, terms), preparation, step);
     }
@@ -74,12 +74,12 @@ public final class FileWriter {
      * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must
      * {@link #discard} the part.
      */
-    public WrittenContent store(EntryPath path, InputStream in, WriteTerms terms) throws IOException {
+    public WrittenContent store(EntryPath path, InputStream in, WriteSpec terms) throws IOException {
         return chunks.write(in, plan(path, terms));
     }
 
     /** Stores a small in-memory part of a file as a single chunk, on the calling thread. */
-    public FileChunk store(EntryPath path, ByteString piece, WriteTerms terms) throws IOException {
+    public FileChunk store(EntryPath path, ByteString piece, WriteSpec terms) throws IOException {
         return chunks.write(piece.toByteArray(), plan(path, terms));
     }
 
@@ -87,7 +87,7 @@ public final class FileWriter {
      * Stores a small part of a file as one chunk, then writes the entry. If the entry is rejected, the chunk is
      * deleted.
      */
-    public <T, X extends Exception> T write(EntryPath path, ByteString piece, WriteTerms terms, ContentCommit.Step<FileChunk, T, X> step)
+    public <T, X extends Exception> T write(EntryPath path, ByteString piece, WriteSpec terms, ContentCommit.Step<FileChunk, T, X> step)
             throws X, IOException {
         FileChunk stored = store(path, piece, terms);
         return ContentCommit.run(new WrittenContent(List.of(stored), piece.size(), ByteString.EMPTY),
@@ -99,8 +99,8 @@ public final class FileWriter {
         chunks.discard(unused);
     }
 
-    private WritePlan plan(EntryPath path, WriteTerms terms) throws IOException {
-        Ttl ttl = terms.ttl().isPresent() ? terms.ttl().get() : names.dataTtl(path);
+    private WritePlan plan(EntryPath path, WriteSpec terms) throws IOException {
+        Ttl ttl = terms.ttl().isPresent() ? terms.ttl().get() : namespace.dataTtl(path);
         int chunkBytes = terms.chunkBytes() > 0 ? terms.chunkBytes() : settings.chunkBytes;
         boolean isSynced = terms.synced().orElseGet(() -> placement.rule(path).getFsync());
         return WritePlan.of(placement.of(path, ttl, terms.place()), terms.modifiedNanos() > 0 ? terms.modifiedNanos() : nowNanos())
@@ -108,12 +108,12 @@ public final class FileWriter {
                 .withFormat(new WritePlan.Format(chunkBytes, terms.mime(), settings.encryptsData, isSynced));
     }
 
-    private int inlineBelowBytes(EntryPath path, WriteTerms terms) {
+    private int inlineBelowBytes(EntryPath path, WriteSpec terms) {
         if (terms.inlining() == Inlining.NONE) return 0;
-        if (terms.inlining() == Inlining.WANTED || path.isBelow(CONFIGURATION)) return WriteTerms.MAX_INLINE_BYTES;
+        if (terms.inlining() == Inlining.WANTED || path.isBelow(CONFIG_DIRECTORY)) return WriteSpec.MAX_INLINE_BYTES;
         // An explicit placement means that the writer wants the data stored there, not inline.
-        if (!terms.place().equals(WriteTerms.Place.ANY)) return 0;
-        return Math.min(WriteTerms.MAX_INLINE_BYTES, settings.inlineBelowBytes);
+        if (!terms.place().equals(WriteSpec.Place.ANY)) return 0;
+        return Math.min(WriteSpec.MAX_INLINE_BYTES, settings.inlineBelowBytes);
     }
 
     private long nowNanos() {

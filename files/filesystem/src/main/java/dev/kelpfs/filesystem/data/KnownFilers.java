@@ -31,11 +31,11 @@ public final class KnownFilers {
     private static final Logger LOG = LoggerFactory.getLogger(KnownFilers.class);
     private static final ByteString KEY = ByteString.copyFromUtf8("kelp.filers");
     /** Grace period for clients that have read an entry and are writing its data into another one. */
-    private static final Duration WAIT = Duration.ofSeconds(30);
+    private static final Duration DELETION_GRACE_PERIOD = Duration.ofSeconds(30);
     /** Maximum lag of the persisted positions. */
-    private static final long SAVE_NANOS = Duration.ofHours(1).toNanos();
+    private static final long CHECKPOINT_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
     /** Grace period after startup within which a live filer will have reported its position. */
-    private static final Duration RETURNING = Duration.ofHours(1);
+    private static final Duration STARTUP_GRACE_PERIOD = Duration.ofHours(1);
 
     private final ChangeLog log;
     private final boolean isInGroup;
@@ -46,7 +46,7 @@ public final class KnownFilers {
     @GuardedBy("this")
     private final Map<Integer, Long> confirmed = new HashMap<>();
     @GuardedBy("this")
-    private final LaggedPosition waited;
+    private final LaggedPosition graceCutoff;
     private final Ticker ticker;
     private final long openedNanos;
     private final ReadWriteLock applying = new ReentrantReadWriteLock(true);
@@ -54,7 +54,7 @@ public final class KnownFilers {
     private KnownFilers(ChangeLog log, Ticker ticker, boolean isInGroup) {
         this.log = log;
         this.isInGroup = isInGroup;
-        this.waited = new LaggedPosition(log, ticker, WAIT);
+        this.graceCutoff = new LaggedPosition(log, ticker, DELETION_GRACE_PERIOD);
         this.ticker = ticker;
         this.openedNanos = ticker.nanos();
     }
@@ -69,14 +69,14 @@ public final class KnownFilers {
     public static KnownFilers open(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup) throws IOException {
         KnownFilers filers = new KnownFilers(log, ticker, isInGroup);
         // Other filers may have had this metadata since before peers were tracked.
-        if (isInGroup && log.recordsVersions()) log.share();
+        if (isInGroup && log.recordsVersions()) log.markShared();
         Optional<ByteString> saved = store.value(KEY);
         if (saved.isEmpty()) return filers;
         for (KnownFiler each : dev.kelpfs.wire.kelp.KnownFilers.parseFrom(saved.get()).getFilersList()) {
             synchronized (filers) {
                 filers.known.put(each.getSignature(), each);
             }
-            log.share();
+            log.markShared();
         }
         return filers;
     }
@@ -94,7 +94,7 @@ public final class KnownFilers {
             throw new PeerRejectedException("it was offline too long or was evicted by an operator");
         }
         if (before == null && !isInGroup) return;
-        log.share();
+        log.markShared();
         if (before != null && (address.isEmpty() || address.equals(before.getAddress()))) return;
         long position = before == null ? log.latestNanos() : before.getAppliedNs();
         save(KnownFiler.newBuilder().setSignature(signature).setAddress(address).setAppliedNs(position).build());
@@ -109,7 +109,7 @@ public final class KnownFilers {
         long position = log.validNanos(applied);
         confirmed.merge(signature, position, Math::max);
         KnownFiler saved = known.get(signature);
-        if (saved == null || position - saved.getAppliedNs() < SAVE_NANOS) return;
+        if (saved == null || position - saved.getAppliedNs() < CHECKPOINT_INTERVAL_NANOS) return;
         save(saved.toBuilder().setAppliedNs(position).build());
     }
 
@@ -133,19 +133,19 @@ public final class KnownFilers {
         return applying.readLock();
     }
 
-    Lock nothingApplied() {
+    Lock exclusiveLock() {
         return applying.writeLock();
     }
 
     /** Returns the position up to which unreferenced data can be deleted now, unless another path references it. */
     synchronized long deletableNanos() throws IOException {
         if (!log.recordsVersions()) return Long.MAX_VALUE;
-        long position = waited.nanos();
+        long position = graceCutoff.nanos();
         for (KnownFiler each : new ArrayList<>(known.values())) {
             if (each.getForgotten()) continue;
             long applied = confirmed.getOrDefault(each.getSignature(), 0L);
             boolean isTooOld = Math.max(applied, each.getAppliedNs()) < log.droppedUntilNanos();
-            if (isTooOld && ticker.since(openedNanos).compareTo(RETURNING) >= 0) {
+            if (isTooOld && ticker.since(openedNanos).compareTo(STARTUP_GRACE_PERIOD) >= 0) {
                 LOG.warn("filer {} (store {}) was offline longer than the change log retention;" + " it was evicted and cannot rejoin with stale metadata", each.getAddress(), Integer.toHexString(each.getSignature()));
                 forget(each.getSignature());
             } else {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param fallback sends holes, encrypted chunks and chunks on other servers
  * @param reads prevents the chunks from being deleted while they are sent
  */
-public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSource other, ReadsInProgress reads)
+public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSource fallback, ReadsInProgress reads)
         implements ContentSource {
     /** Files up to this size are held in memory while they are sent. */
     private static final int SMALL_BYTES = 64 << 10;
@@ -40,12 +40,12 @@ public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSo
 
     @Override
     public long bytes() {
-        return other.bytes();
+        return fallback.bytes();
     }
 
     @Override
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
-        try (ReadsInProgress.Reading _ = reads.begin(chunks)) {
+        try (ReadsInProgress.ReadHandle _ = reads.begin(chunks)) {
             send(sink, from, from + count);
         }
     }
@@ -55,14 +55,14 @@ public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSo
         for (Extent extent : VisibleChunks.between(chunks, from, end)) {
             Optional<FileId> id = extent.chunk().getCipherKey().isEmpty() ? ChunkIds.of(extent.chunk()) : Optional.empty();
             if (id.isEmpty()) continue;
-            if (sent < extent.start()) other.writeTo(sink, sent, extent.start() - sent);
+            if (sent < extent.start()) fallback.writeTo(sink, sent, extent.start() - sent);
             sent = extent.start() + local.send(id.get(), extent.offsetInChunk(), extent.length(), sink);
         }
-        if (sent < end) other.writeTo(sink, sent, end - sent);
+        if (sent < end) fallback.writeTo(sink, sent, end - sent);
     }
 
     @Override
     public void close() {
-        other.close();
+        fallback.close();
     }
 }

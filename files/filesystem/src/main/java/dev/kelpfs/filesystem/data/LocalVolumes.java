@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
-    private static final int MAX_DAMAGED = 10_000;
-    private static final Duration DAMAGED_FOR = Duration.ofMinutes(10);
+    private static final int MAX_CORRUPT = 10_000;
+    private static final Duration CORRUPT_TTL = Duration.ofMinutes(10);
 
     private final String url;
     private final InProcessFiles files;
@@ -43,8 +43,8 @@ public final class LocalVolumes {
      * Files whose local read failed partway. For a while they are read from the cluster, which may have another
      * replica.
      */
-    private final Cache<FileId, Boolean> damaged =
-            Caffeine.newBuilder().maximumSize(MAX_DAMAGED).expireAfterWrite(DAMAGED_FOR).executor(Runnable::run).build();
+    private final Cache<FileId, Boolean> corrupt =
+            Caffeine.newBuilder().maximumSize(MAX_CORRUPT).expireAfterWrite(CORRUPT_TTL).executor(Runnable::run).build();
 
     /**
      * Creates an accessor.
@@ -67,8 +67,8 @@ public final class LocalVolumes {
      * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback}
      * @param fallback handles the request if the data is not available locally
      */
-    public void read(Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
-        files.read(exchange, id, then, otherwise);
+    public void read(Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
+        files.read(exchange, id, responder, fallback);
     }
 
     /**
@@ -78,14 +78,14 @@ public final class LocalVolumes {
      * @throws IOException if the sink failed or the read failed partway
      */
     public long send(FileId id, long offset, long length, BodySink sink) throws IOException, InterruptedException {
-        if (isDamaged(id)) return 0;
+        if (isCorrupt(id)) return 0;
         Optional<UncompressedContent> found = files.open(id, length);
         if (found.isEmpty()) return 0;
         CountingSink counting = new CountingSink(sink);
         try (UncompressedContent content = found.get()) {
             content.writeTo(counting, offset, length);
         } catch (IOException failed) {
-            if (counting.isUsed() && !counting.hasFailed()) damaged.put(id, true);
+            if (counting.isUsed() && !counting.hasFailed()) corrupt.put(id, true);
             // The rest of the file cannot be verified, so no other source may resume from here.
             if (counting.isUsed()) throw failed;
         }
@@ -97,7 +97,7 @@ public final class LocalVolumes {
 
     /** Opens a byte range of a file, or returns empty if it cannot be read locally. */
     Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
-        if (isDamaged(id)) return Optional.empty();
+        if (isCorrupt(id)) return Optional.empty();
         Optional<UncompressedContent> content;
         try {
             content = files.open(id, length);
@@ -106,30 +106,30 @@ public final class LocalVolumes {
             throw new InterruptedIOException("interrupted while reading " + id);
         }
         try {
-            return content.isPresent() ? Optional.of(new Part(id, content.get(), offset, length)) : Optional.empty();
+            return content.isPresent() ? Optional.of(new RangeStream(id, content.get(), offset, length)) : Optional.empty();
         } catch (IOException unreadable) {
             // Compressed data is read up to the offset. Nothing has been sent yet, so another replica can serve the
             // whole range.
-            damaged.put(id, true);
+            corrupt.put(id, true);
             return Optional.empty();
         }
     }
 
-    private boolean isDamaged(FileId id) {
-        return damaged.getIfPresent(id) != null;
+    private boolean isCorrupt(FileId id) {
+        return corrupt.getIfPresent(id) != null;
     }
 
     /** A byte range of an open file. A read failure marks the file as corrupt. */
-    private final class Part extends FilterInputStream {
+    private final class RangeStream extends FilterInputStream {
         private final FileId id;
         private final UncompressedContent content;
-        private long left;
+        private long remaining;
 
-        Part(FileId id, UncompressedContent content, long offset, long length) throws IOException {
+        RangeStream(FileId id, UncompressedContent content, long offset, long length) throws IOException {
             super(opened(content, offset));
             this.id = id;
             this.content = content;
-            this.left = length;
+            this.remaining = length;
         }
 
         @Override
@@ -140,13 +140,13 @@ public final class LocalVolumes {
 
         @Override
         public int read(byte[] to, int offset, int length) throws IOException {
-            if (left == 0) return -1;
+            if (remaining == 0) return -1;
             try {
-                int got = in.read(to, offset, (int) Math.min(length, left));
-                if (got > 0) left -= got;
-                return got;
+                int bytesRead = in.read(to, offset, (int) Math.min(length, remaining));
+                if (bytesRead > 0) remaining -= bytesRead;
+                return bytesRead;
             } catch (IOException failed) {
-                damaged.put(id, true);
+                corrupt.put(id, true);
                 throw failed;
             }
         }
@@ -192,8 +192,8 @@ public final class LocalVolumes {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while uploading " + id.id());
-        } catch (IOException refused) {
-            LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), refused.getMessage());
+        } catch (IOException rejected) {
+            LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), rejected.getMessage());
             return false;
         }
     }
@@ -204,15 +204,15 @@ public final class LocalVolumes {
      * @return the files that must be deleted through the cluster
      */
     List<FileId> delete(Collection<FileId> ids) {
-        List<FileId> left = new ArrayList<>();
+        List<FileId> remaining = new ArrayList<>();
         for (FileId id : ids) {
             try {
-                if (!files.delete(id)) left.add(id);
+                if (!files.delete(id)) remaining.add(id);
             } catch (IOException | HttpException failed) {
                 // The client library retries, and reports the reason if it fails too.
-                left.add(id);
+                remaining.add(id);
             }
         }
-        return left;
+        return remaining;
     }
 }

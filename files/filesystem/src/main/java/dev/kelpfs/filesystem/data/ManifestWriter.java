@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class ManifestWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestWriter.class);
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final ChunkWriter writer;
     private final PathPlacement placement;
     private final boolean encrypts;
@@ -38,8 +38,8 @@ public final class ManifestWriter {
      *
      * @param encrypts whether manifests are stored encrypted
      */
-    public ManifestWriter(Namespace names, ChunkWriter writer, PathPlacement placement, boolean encrypts) {
-        this.names = names;
+    public ManifestWriter(Namespace namespace, ChunkWriter writer, PathPlacement placement, boolean encrypts) {
+        this.namespace = namespace;
         this.writer = writer;
         this.placement = placement;
         this.encrypts = encrypts;
@@ -47,7 +47,7 @@ public final class ManifestWriter {
 
     /** Must be called for every written entry. Returns immediately unless the entry has very many chunks. */
     public void written(EntryPath path, Entry entry) {
-        if (entry.getChunksCount() < ChunkManifests.CHUNKS_IN_ONE) return;
+        if (entry.getChunksCount() < ChunkManifests.CHUNKS_PER_MANIFEST) return;
         try {
             WritePlan.Format defaults = WritePlan.Format.DEFAULT;
             List<FileChunk> folded = ChunkManifests.groupIntoManifests(
@@ -63,13 +63,13 @@ public final class ManifestWriter {
         Precondition isUnchanged = current -> {
             if (!current.equals(Optional.of(entry))) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
         };
-        Entry smaller = ChunkIds.inNumbers(entry.toBuilder().clearChunks().addAllChunks(folded).build());
+        Entry smaller = ChunkIds.toNumeric(entry.toBuilder().clearChunks().addAllChunks(folded).build());
         try {
-            names.edit(path, current -> smaller, WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
-        } catch (NamespaceException changedMeanwhile) {
+            namespace.edit(path, current -> smaller, WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
+        } catch (NamespaceException conflict) {
             // The entry was modified concurrently, so that writer will create the manifests.
             writer.discard(folded.stream().filter(chunk -> chunk.getIsChunkManifest() && !entry.getChunksList().contains(chunk)).toList());
-            if (changedMeanwhile.reason() != Reason.PRECONDITION_FAILED) throw changedMeanwhile;
+            if (conflict.reason() != Reason.PRECONDITION_FAILED) throw conflict;
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Location;
-import dev.kelpfs.client.SilentServers;
+import dev.kelpfs.client.UnresponsiveServers;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.client.PeerClient;
@@ -51,14 +51,14 @@ public final class PeerVolumes {
      * Set when a server required a token that this filer has no key to sign. The client library obtains such tokens
      * from a master.
      */
-    private volatile boolean needsForeignTokens;
+    private volatile boolean needsMasterTokens;
     /** Servers whose reads are left to the client library for a while, so that callers do not wait for them twice. */
-    private final SilentServers silentReaders;
+    private final UnresponsiveServers silentReaders;
     /**
      * Like {@link #silentReaders}, but for writes. Reads can be slow for reasons that do not affect writes, such as a
      * cold disk.
      */
-    private final SilentServers silentWriters;
+    private final UnresponsiveServers silentWriters;
 
     /**
      * Creates a client.
@@ -69,8 +69,8 @@ public final class PeerVolumes {
         this.cluster = cluster;
         this.peers = peers;
         this.access = access;
-        this.silentReaders = new SilentServers(ticker);
-        this.silentWriters = new SilentServers(ticker);
+        this.silentReaders = new UnresponsiveServers(ticker);
+        this.silentWriters = new UnresponsiveServers(ticker);
     }
 
     /**
@@ -85,12 +85,12 @@ public final class PeerVolumes {
         PeerRequest request = new PeerRequest(
                 HttpMethod.PUT, id.servers().getFirst().url(), "/" + id.path() + (chunk.synced() ? "?fsync=true" : ""), headers,
                 List.of(Unpooled.wrappedBuffer(chunk.bytes())), STORE_TIMEOUT);
-        if (isSilent(id.servers().getFirst())) return false;
+        if (isUnresponsive(id.servers().getFirst())) return false;
         CompletableFuture<PeerOutcome> outcome = new CompletableFuture<>();
         peers.send(request, outcome::complete);
         try {
             return switch (outcome.get()) {
-                case PeerOutcome.Responded answer -> answer.status() == CREATED;
+                case PeerOutcome.Responded response -> response.status() == CREATED;
                 case PeerOutcome.Failed failed -> {
                     if (failed.kind() == PeerFailure.TIMEOUT) silentWriters.add(request.peer());
                     yield false;
@@ -105,13 +105,13 @@ public final class PeerVolumes {
     }
 
     /** Returns whether an upload to the server recently timed out. */
-    boolean isSilent(Location server) {
+    boolean isUnresponsive(Location server) {
         return silentWriters.contains(server.url());
     }
 
     /** Reads a short range of a chunk in full. Returns empty if the range is too long or the server did not send it. */
     Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
-        if (length > MAX_READ_BYTES || needsForeignTokens) return Optional.empty();
+        if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();
         List<Location> servers = cluster.locate(id.volume());
         if (servers.isEmpty()) return Optional.empty();
         String server = servers.getFirst().url();
@@ -121,10 +121,10 @@ public final class PeerVolumes {
         if (access.volumeReads().isSet()) {
             request = request.header("Authorization", "Bearer " + access.volumeReads().sign(id.toString()));
         }
-        try (PeerResponse answer = peers.open(request)) {
-            if (answer.status() == UNAUTHORIZED && !access.volumeReads().isSet()) needsForeignTokens = true;
-            boolean isPart = answer.status() == PARTIAL || (answer.status() == OK && offset == 0);
-            return isPart ? read(answer, (int) length) : Optional.empty();
+        try (PeerResponse response = peers.open(request)) {
+            if (response.status() == UNAUTHORIZED && !access.volumeReads().isSet()) needsMasterTokens = true;
+            boolean isPart = response.status() == PARTIAL || (response.status() == OK && offset == 0);
+            return isPart ? read(response, (int) length) : Optional.empty();
         } catch (PeerException failed) {
             if (failed.kind() == PeerFailure.TIMEOUT) silentReaders.add(server);
             return Optional.empty();
@@ -140,10 +140,10 @@ public final class PeerVolumes {
      * @return empty if it is longer than requested
      * @throws PeerException if the body is cut off
      */
-    private static Optional<InputStream> read(PeerResponse answer, int bytes) throws IOException {
+    private static Optional<InputStream> read(PeerResponse response, int bytes) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(bytes + 1);
         while (content.hasRemaining()) {
-            if (answer.body().read(content) >= 0) continue;
+            if (response.body().read(content) >= 0) continue;
             return Optional.of(new ByteArrayInputStream(content.array(), 0, content.position()));
         }
         return Optional.empty();

@@ -51,11 +51,11 @@ public final class RecordedChunkStore implements ChunkStore {
                     "data of deleted bucket " + collection + " is still being removed; try again later");
         }
         Assignment reserved = leases.next(placement, chunk.bytes().length);
-        boolean isHere = local.isPresent() && local.get().isAt(reserved.servers());
+        boolean isLocal = local.isPresent() && local.get().isAt(reserved.servers());
         List<FileId> unused = new ArrayList<>();
         unused.add(reserved.id());
         try {
-            boolean isStored = isHere ? local.get().store(reserved, chunk) : peers.store(reserved, chunk);
+            boolean isStored = isLocal ? local.get().store(reserved, chunk) : peers.store(reserved, chunk);
             FileId stored = isStored ? reserved.id() : putElsewhere(chunk, placement, reserved, id -> {
                 record(id);
                 unused.add(id);
@@ -76,7 +76,7 @@ public final class RecordedChunkStore implements ChunkStore {
      * healthy.
      */
     private FileId putElsewhere(StoredForm chunk, Placement placement, Assignment reserved, AssignedIds ids) throws IOException {
-        return peers.isSilent(reserved.servers().getFirst()) ? cluster.put(chunk, placement, ids) : cluster.put(chunk, reserved, ids);
+        return peers.isUnresponsive(reserved.servers().getFirst()) ? cluster.put(chunk, placement, ids) : cluster.put(chunk, reserved, ids);
     }
 
     private void record(FileId id) throws KelpException {
@@ -89,10 +89,10 @@ public final class RecordedChunkStore implements ChunkStore {
 
     @Override
     public InputStream open(FileId id, long offset, long length) throws IOException {
-        Optional<InputStream> here = local.isPresent() ? local.get().open(id, offset, length) : Optional.empty();
-        if (here.isPresent()) return here.get();
-        Optional<InputStream> near = peers.open(id, offset, length);
-        return near.isPresent() ? near.get() : cluster.open(id, offset, length);
+        Optional<InputStream> fromLocal = local.isPresent() ? local.get().open(id, offset, length) : Optional.empty();
+        if (fromLocal.isPresent()) return fromLocal.get();
+        Optional<InputStream> fromPeer = peers.open(id, offset, length);
+        return fromPeer.isPresent() ? fromPeer.get() : cluster.open(id, offset, length);
     }
 
     /** Queues the chunks for deletion, which is retried until it succeeds. */

@@ -25,18 +25,18 @@ import java.util.Set;
  * thread-safe.
  */
 final class ReferencedChunkCheck {
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
     /**
      * Limit on tracked chunks, which would be unbounded after a long peer outage. Beyond it, deletions wait until the
      * peer has applied the earliest ones.
      */
     private static final int MAX_LOST = 250_000;
     /** Bounded because no peer changes are applied while these events are read. */
-    private static final int EVENTS_AT_ONCE = 100_000;
+    private static final int MAX_BATCH_EVENTS = 100_000;
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final ChangeLog log;
-    private final KnownFilers others;
+    private final KnownFilers knownFilers;
     /**
      * Chunks that entries no longer reference, with the time of the change. They are tracked until all peers have
      * applied the change, because the peers may still need them.
@@ -48,10 +48,10 @@ final class ReferencedChunkCheck {
     /** Whether there were more changes than fit in {@link #lost} or could be read in one batch. */
     private boolean isBehind;
 
-    ReferencedChunkCheck(Namespace names, ChangeLog log, KnownFilers others) {
-        this.names = names;
+    ReferencedChunkCheck(Namespace namespace, ChangeLog log, KnownFilers knownFilers) {
+        this.namespace = namespace;
         this.log = log;
-        this.others = others;
+        this.knownFilers = knownFilers;
     }
 
     /**
@@ -59,12 +59,12 @@ final class ReferencedChunkCheck {
      *
      * @return false if the first peer appeared after the position was read, which invalidates the position
      */
-    boolean begin(long heardNanos) {
+    boolean begin(long appliedNanos) {
         isChecking = log.recordsVersions();
         if (!isChecking) return true;
-        if (heardNanos == Long.MAX_VALUE) return false;
-        lost.values().removeIf(time -> time <= heardNanos);
-        readNanos = Math.max(readNanos, heardNanos);
+        if (appliedNanos == Long.MAX_VALUE) return false;
+        lost.values().removeIf(time -> time <= appliedNanos);
+        readNanos = Math.max(readNanos, appliedNanos);
         return true;
     }
 
@@ -75,9 +75,9 @@ final class ReferencedChunkCheck {
      */
     Optional<DataDeletion> check(DataDeletion deletion) throws IOException {
         if (!isChecking || deletion.getChunksCount() == 0) return Optional.of(deletion);
-        others.nothingApplied().lock();
+        knownFilers.exclusiveLock().lock();
         try {
-            for (int i = 0; i < TRIES; i++) {
+            for (int i = 0; i < MAX_ATTEMPTS; i++) {
                 Set<String> paths = log.renamedData().pathsOf(deletion.getChunksList());
                 if (paths.contains(RenamedData.MORE)) return Optional.of(deletion.toBuilder().clearChunks().build());
                 DataDeletion checked = deletion.toBuilder().addAllKept(needed(deletion, paths)).build();
@@ -87,7 +87,7 @@ final class ReferencedChunkCheck {
             }
             return Optional.empty();
         } finally {
-            others.nothingApplied().unlock();
+            knownFilers.exclusiveLock().unlock();
         }
     }
 
@@ -98,7 +98,7 @@ final class ReferencedChunkCheck {
         for (FileChunk chunk : deletion.getChunksList()) ChunkIds.of(chunk).ifPresent(unneeded::add);
         Set<FileChunk> needed = new LinkedHashSet<>();
         for (String path : paths) {
-            for (FileChunk chunk : names.find(EntryPath.parse(path)).map(Entry::getChunksList).orElse(List.of())) {
+            for (FileChunk chunk : namespace.find(EntryPath.parse(path)).map(Entry::getChunksList).orElse(List.of())) {
                 // A manifest may reference some of the data.
                 if (chunk.getIsChunkManifest() || ChunkIds.of(chunk).filter(unneeded::contains).isPresent()) needed.add(chunk);
             }
@@ -117,7 +117,7 @@ final class ReferencedChunkCheck {
         if (!log.isAnyAfter(readNanos)) return;
         int[] events = new int[1];
         log.read(readNanos, event -> {
-            isBehind = lost.size() >= MAX_LOST || ++events[0] > EVENTS_AT_ONCE;
+            isBehind = lost.size() >= MAX_LOST || ++events[0] > MAX_BATCH_EVENTS;
             if (isBehind) return false;
             readNanos = event.getTsNs();
             for (FileChunk chunk : event.getEventNotification().getOldEntry().getChunksList()) {

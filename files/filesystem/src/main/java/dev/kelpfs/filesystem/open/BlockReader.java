@@ -18,7 +18,7 @@ import java.util.concurrent.FutureTask;
  */
 final class BlockReader {
     private static final int BLOCK_BYTES = 1 << 20;
-    private static final int KEPT = 4;
+    private static final int MAX_CACHED_BLOCKS = 4;
 
     private final FileTree files;
     private final List<FileChunk> chunks;
@@ -41,20 +41,20 @@ final class BlockReader {
         if (offset >= size) return -1;
         long index = offset / BLOCK_BYTES;
         FutureTask<byte[]> wanted = block(index);
-        boolean isForward = index == last + 1 || index == last;
+        boolean isSequential = index == last + 1 || index == last;
         last = index;
-        if (isForward && (index + 1) * BLOCK_BYTES < size) block(index + 1);
+        if (isSequential && (index + 1) * BLOCK_BYTES < size) block(index + 1);
         byte[] block = get(index, wanted);
-        int place = (int) (offset % BLOCK_BYTES);
-        int copied = Math.min(count, block.length - place);
-        System.arraycopy(block, place, to, from, copied);
+        int offsetInBlock = (int) (offset % BLOCK_BYTES);
+        int copied = Math.min(count, block.length - offsetInBlock);
+        System.arraycopy(block, offsetInBlock, to, from, copied);
         return copied;
     }
 
     private FutureTask<byte[]> block(long index) {
         FutureTask<byte[]> known = blocks.get(index);
         if (known != null) return known;
-        if (blocks.size() >= KEPT) blocks.remove(blocks.keySet().iterator().next());
+        if (blocks.size() >= MAX_CACHED_BLOCKS) blocks.remove(blocks.keySet().iterator().next());
         FutureTask<byte[]> reading = new FutureTask<>(() -> load(index));
         blocks.put(index, reading);
         Thread.ofVirtual().name("kelp-block").start(reading);

@@ -5,7 +5,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.VisibleChunks;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.core.Rejection;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
@@ -39,16 +39,16 @@ public final class OpenFile {
     /** The entry as of open or the last commit. A new file has no chunks. */
     private Entry base;
     /** End of the old content that is still visible; larger than any file size if the file was not truncated. */
-    private long cut;
+    private long truncatedAt;
     /** Chunks that no entry references yet. */
     private List<FileChunk> written = List.of();
     private long size;
     private long newest;
     private boolean isChanged;
     /** The attributes as of open or the last commit. Fields that still have these values are left to other writers. */
-    private FuseAttributes found;
+    private FuseAttributes originalAttributes;
     /** Minimum file size after the file was extended without data, or 0 if it was not. */
-    private long leastSize;
+    private long minSize;
     /** Whether the filer may have committed the written chunks although no response arrived. */
     private boolean isOutcomeUnknown;
     private @Nullable BlockReader reader;
@@ -59,9 +59,9 @@ public final class OpenFile {
         this.pieces = new PieceStore(files);
         this.path = path;
         this.isChanged = isNew;
-        this.cut = isNew ? 0 : Long.MAX_VALUE;
+        this.truncatedAt = isNew ? 0 : Long.MAX_VALUE;
         this.base = base;
-        this.found = isNew ? FuseAttributes.getDefaultInstance() : base.getAttributes();
+        this.originalAttributes = isNew ? FuseAttributes.getDefaultInstance() : base.getAttributes();
         this.size = EntryContent.size(base);
     }
 
@@ -117,8 +117,8 @@ public final class OpenFile {
      * Returns whether none of the old content remains. If so, an interrupted upload leaves only part of the new
      * content.
      */
-    public synchronized boolean isWhollyNew() {
-        return cut == 0;
+    public synchronized boolean isEntirelyNew() {
+        return truncatedAt == 0;
     }
 
     /** Returns the entry as it would be after a commit, without its data. */
@@ -149,17 +149,17 @@ public final class OpenFile {
                 return copied;
             }
         }
-        BlockReader here = reader;
-        if (here == null) {
-            here = new BlockReader(files, content(base), size);
-            reader = here;
+        BlockReader blockReader = reader;
+        if (blockReader == null) {
+            blockReader = new BlockReader(files, content(base), size);
+            reader = blockReader;
         }
-        return here.read(to, from, count, offset);
+        return blockReader.read(to, from, count, offset);
     }
 
     public synchronized void write(byte[] data, int from, int count, long offset) throws IOException {
         if (count == 0) return;
-        keepInline();
+        convertInlineToChunk();
         pieces.write(path, data, from, count, offset, this::nextTime);
         size = Math.max(size, offset + count);
         touch();
@@ -169,26 +169,26 @@ public final class OpenFile {
     public synchronized void truncate(long bytes) throws IOException {
         // Truncating to zero marks the file as new, even if it is already empty.
         if (bytes == size && bytes > 0) return;
-        if (bytes > 0) keepInline();
+        if (bytes > 0) convertInlineToChunk();
         // Truncated data does not need to be stored.
         if (bytes == 0) pieces.discard();
         else collect();
         if (bytes <= size) {
-            cut = Math.min(cut, bytes);
-            List<FileChunk> kept = ChunkCut.at(written, bytes);
+            truncatedAt = Math.min(truncatedAt, bytes);
+            List<FileChunk> kept = ChunkTruncation.at(written, bytes);
             discardUnused(written, kept);
             written = kept;
         }
-        leastSize = bytes > size ? bytes : Math.min(leastSize, bytes);
+        minSize = bytes > size ? bytes : Math.min(minSize, bytes);
         size = bytes;
         touch();
     }
 
     /** Converts inline content into a chunk, so that writes only ever overlay chunks. */
-    private void keepInline() throws IOException {
-        if (base.getContent().isEmpty() || cut == 0) return;
+    private void convertInlineToChunk() throws IOException {
+        if (base.getContent().isEmpty() || truncatedAt == 0) return;
         byte[] content = base.getContent().toByteArray();
-        cut = 0;
+        truncatedAt = 0;
         pieces.write(path, content, 0, (int) Math.min(size, content.length), 0, this::nextTime);
     }
 
@@ -221,7 +221,7 @@ public final class OpenFile {
 
     /** Returns the remaining old chunks overlaid with the written ones. */
     private List<FileChunk> content(Entry old) throws IOException {
-        List<FileChunk> all = new ArrayList<>(ChunkCut.at(old.getChunksList(), cut));
+        List<FileChunk> all = new ArrayList<>(ChunkTruncation.at(old.getChunksList(), truncatedAt));
         all.addAll(written);
         return all;
     }
@@ -246,19 +246,19 @@ public final class OpenFile {
 
     private void committed(Entry now) {
         base = now;
-        found = now.getAttributes();
+        originalAttributes = now.getAttributes();
         isChanged = false;
         isOutcomeUnknown = false;
-        cut = Long.MAX_VALUE;
+        truncatedAt = Long.MAX_VALUE;
         written = List.of();
         size = EntryContent.size(now);
-        leastSize = 0;
+        minSize = 0;
         newest = 0;
         reader = null;
     }
 
     private boolean hasNewContent(Entry below) {
-        return !written.isEmpty() || cut != Long.MAX_VALUE || leastSize > EntryContent.size(below);
+        return !written.isEmpty() || truncatedAt != Long.MAX_VALUE || minSize > EntryContent.size(below);
     }
 
     /**
@@ -269,36 +269,36 @@ public final class OpenFile {
         FuseAttributes.Builder merged = now.toBuilder();
         for (FieldDescriptor field : FuseAttributes.getDescriptor().getFields()) {
             Object changed = base.getAttributes().getField(field);
-            if (!changed.equals(found.getField(field))) merged.setField(field, changed);
+            if (!changed.equals(originalAttributes.getField(field))) merged.setField(field, changed);
         }
         return merged.build();
     }
 
     private Entry put(EntryPath place) throws IOException {
         try {
-            return putUnlessRefused(place);
+            return tryPut(place);
         } catch (IOException failed) {
-            isOutcomeUnknown |= !(failed instanceof Refusal refusal && refusal.changedNothing());
+            isOutcomeUnknown |= !(failed instanceof Rejection rejection && rejection.changedNothing());
             throw failed;
         }
     }
 
-    private Entry putUnlessRefused(EntryPath place) throws IOException {
+    private Entry tryPut(EntryPath place) throws IOException {
         return files.change(List.of(place), changes -> {
             Optional<Entry> current = changes.find(place);
             if (current.filter(EntryMode::isDirectory).isPresent()) {
                 throw new FilerException(Reason.IS_DIRECTORY, place + " is a directory");
             }
-            if (current.isEmpty() && !isWhollyNew()) throw new FilerException(Reason.NOT_FOUND, place + " was deleted while it was open");
+            if (current.isEmpty() && !isEntirelyNew()) throw new FilerException(Reason.NOT_FOUND, place + " was deleted while it was open");
             Entry below = current.orElse(base);
             Entry.Builder entry = below.toBuilder().setName(place.name()).setAttributes(attributes(below.getAttributes()));
             if (hasNewContent(below)) {
-                if (!below.getContent().isEmpty() && cut != 0) {
+                if (!below.getContent().isEmpty() && truncatedAt != 0) {
                     throw new FilerException(Reason.BUSY, place + " was replaced while it was open");
                 }
                 ContentAttributes.remove(entry).clearChunks().clearContent().clearRemoteEntry().addAllChunks(content(below));
-                long uncut = Math.max(Math.max(leastSize, EntryContent.size(below)), EntryContent.extent(written));
-                entry.getAttributesBuilder().clearMd5().setFileSize(cut == Long.MAX_VALUE ? uncut : size);
+                long untruncatedSize = Math.max(Math.max(minSize, EntryContent.size(below)), EntryContent.extent(written));
+                entry.getAttributesBuilder().clearMd5().setFileSize(truncatedAt == Long.MAX_VALUE ? untruncatedSize : size);
             }
             Entry whole = entry.build();
             changes.put(place, whole);
@@ -312,7 +312,7 @@ public final class OpenFile {
      * @throws IllegalStateException if the file has old content, which belongs to its own entry
      */
     public synchronized void commitAs(EntryPath other) throws IOException {
-        if (!isWhollyNew()) throw new IllegalStateException("part of the content belongs to " + path);
+        if (!isEntirelyNew()) throw new IllegalStateException("part of the content belongs to " + path);
         collect();
         // The other file must not become a hard link to this one.
         Entry.Builder another = base.toBuilder().clearHardLinkId().clearHardLinkCounter();

@@ -1,6 +1,6 @@
 package dev.kelpfs.filesystem.open;
 
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class PieceStore {
-    private static final int MOST_BYTES = 4 << 20;
-    private static final int FIRST_BYTES = 64 << 10;
+    private static final int MAX_PIECE_BYTES = 4 << 20;
+    private static final int INITIAL_BYTES = 64 << 10;
     /**
      * Maximum number of pieces in flight to volume servers. Together with the piece being filled, they use at most 12
      * MiB.
      */
-    private static final int MOST_STORING = 2;
+    private static final int MAX_IN_FLIGHT = 2;
 
     private final FileTree files;
     private final List<FileChunk> stored = new ArrayList<>();
-    private final Deque<FutureTask<List<FileChunk>>> storing = new ArrayDeque<>();
+    private final Deque<FutureTask<List<FileChunk>>> inFlight = new ArrayDeque<>();
     private byte[] piece = new byte[0];
     private int length;
     private long start;
@@ -45,7 +45,7 @@ final class PieceStore {
 
     /** Returns whether nothing has been written since {@link #take}. */
     boolean isEmpty() {
-        return length == 0 && storing.isEmpty() && stored.isEmpty() && failure == null;
+        return length == 0 && inFlight.isEmpty() && stored.isEmpty() && failure == null;
     }
 
     /**
@@ -57,15 +57,15 @@ final class PieceStore {
         int done = 0;
         while (done < count) {
             long at = offset + done - start;
-            if (length > 0 && (at < 0 || at > length || at == MOST_BYTES)) flush(path, newest);
+            if (length > 0 && (at < 0 || at > length || at == MAX_PIECE_BYTES)) flush(path, newest);
             if (length == 0) start = offset + done;
-            int place = (int) (offset + done - start);
-            int copied = Math.min(count - done, MOST_BYTES - place);
-            if (place + copied > piece.length) {
-                piece = Arrays.copyOf(piece, Math.min(MOST_BYTES, Math.max(FIRST_BYTES, Math.max(place + copied, piece.length * 2))));
+            int offsetInPiece = (int) (offset + done - start);
+            int copied = Math.min(count - done, MAX_PIECE_BYTES - offsetInPiece);
+            if (offsetInPiece + copied > piece.length) {
+                piece = Arrays.copyOf(piece, Math.min(MAX_PIECE_BYTES, Math.max(INITIAL_BYTES, Math.max(offsetInPiece + copied, piece.length * 2))));
             }
-            System.arraycopy(data, from + done, piece, place, copied);
-            length = Math.max(length, place + copied);
+            System.arraycopy(data, from + done, piece, offsetInPiece, copied);
+            length = Math.max(length, offsetInPiece + copied);
             done += copied;
         }
     }
@@ -79,25 +79,25 @@ final class PieceStore {
     private void flush(EntryPath path, Clock newest) throws IOException {
         if (failure != null) throw new IOException(failure.getMessage(), failure);
         if (length == 0) return;
-        while (storing.size() >= MOST_STORING) collect();
+        while (inFlight.size() >= MAX_IN_FLIGHT) collect();
         byte[] data = piece;
         int bytes = length;
         piece = new byte[0];
         length = 0;
-        WriteTerms terms = WriteTerms.of("", bytes).at(start).modified(newest.next());
+        WriteSpec terms = WriteSpec.of("", bytes).at(start).modified(newest.next());
         FutureTask<List<FileChunk>> task =
                 new FutureTask<>(() -> files.store(path, new ByteArrayInputStream(data, 0, bytes), terms).chunks());
-        storing.add(task);
+        inFlight.add(task);
         Thread.ofVirtual().name("kelp-piece").start(task);
     }
 
     private void collect() throws IOException {
-        FutureTask<List<FileChunk>> oldest = storing.element();
+        FutureTask<List<FileChunk>> oldest = inFlight.element();
         try {
             stored.addAll(oldest.get());
-            storing.remove();
+            inFlight.remove();
         } catch (ExecutionException failed) {
-            storing.remove();
+            inFlight.remove();
             Throwable cause = Objects.requireNonNull(failed.getCause());
             failure = new IOException("failed to store part of the file: " + cause.getMessage(), cause);
             throw failure;
@@ -114,7 +114,7 @@ final class PieceStore {
      */
     List<FileChunk> take(EntryPath path, Clock newest) throws IOException {
         flush(path, newest);
-        while (!storing.isEmpty()) collect();
+        while (!inFlight.isEmpty()) collect();
         List<FileChunk> taken = List.copyOf(stored);
         stored.clear();
         return taken;
@@ -123,7 +123,7 @@ final class PieceStore {
     /** Drops all buffered data and deletes the stored chunks. */
     void discard() throws IOException {
         length = 0;
-        while (!storing.isEmpty()) {
+        while (!inFlight.isEmpty()) {
             try {
                 collect();
             } catch (InterruptedIOException stopping) {
@@ -132,7 +132,7 @@ final class PieceStore {
                 // A failed piece leaves nothing behind.
             }
         }
-        storing.clear();
+        inFlight.clear();
         List<FileChunk> unused = List.copyOf(stored);
         stored.clear();
         failure = null;

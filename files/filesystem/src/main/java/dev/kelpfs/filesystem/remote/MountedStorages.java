@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
 final class MountedStorages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MountedStorages.class);
 
-    private final Namespace names;
+    private final Namespace namespace;
     private final EndpointPolicy endpoints;
     private final Map<RemoteConf, RemoteStorage> open = new HashMap<>();
     private volatile RemoteMounts mounts = new RemoteMounts(RemoteStorageMapping.getDefaultInstance());
     private volatile Map<String, RemoteConf> definitions = Map.of();
 
-    MountedStorages(Namespace names, EndpointPolicy endpoints) {
-        this.names = names;
+    MountedStorages(Namespace namespace, EndpointPolicy endpoints) {
+        this.namespace = namespace;
         this.endpoints = endpoints;
     }
 
@@ -45,7 +45,7 @@ final class MountedStorages implements AutoCloseable {
         Map<String, RemoteConf> found = new HashMap<>();
         RemoteStorageMapping[] mapping = {RemoteStorageMapping.getDefaultInstance()};
         try {
-            names.list(directory, NameRange.ALL, file -> {
+            namespace.list(directory, NameRange.ALL, file -> {
                 if (file.getName().equals(RemoteMounts.MAPPING)) mapping[0] = parse(file, RemoteStorageMapping::parseFrom);
                 if (file.getName().endsWith(RemoteMounts.CONFIGURATION_SUFFIX)) {
                     RemoteConf definition = parse(file, RemoteConf::parseFrom);
@@ -67,8 +67,8 @@ final class MountedStorages implements AutoCloseable {
     private static <T> T parse(Entry file, Parser<T> parser) throws IOException {
         try {
             return parser.parse(file.getContent());
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + damaged.getMessage(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -92,8 +92,8 @@ final class MountedStorages implements AutoCloseable {
             RemoteStorage storage = RemoteStorages.open(definition, endpoints);
             open.put(definition, storage);
             return storage;
-        } catch (IOException refused) {
-            LOG.warn("cannot read files from remote storage {}: {}", name, refused.getMessage());
+        } catch (IOException failed) {
+            LOG.warn("cannot read files from remote storage {}: {}", name, failed.getMessage());
             // Readers may be untrusted, so do not reveal addresses.
             throw new ConflictingStateException(
                     "the configuration of remote storage " + name + " is unusable; see the filer log for details");

@@ -33,16 +33,16 @@ final class PiecewiseInputStream extends InputStream {
     public int read(byte[] target, int from, int length) throws IOException {
         if (length == 0) return 0;
         if (position == end) return -1;
-        int most = (int) Math.min(length, end - position);
-        int got = piece.read(target, from, most);
-        if (got < 0) {
+        int maxBytes = (int) Math.min(length, end - position);
+        int bytesRead = piece.read(target, from, maxBytes);
+        if (bytesRead < 0) {
             piece.close();
             piece = pieces.open(position, end - position);
-            got = piece.read(target, from, most);
-            if (got < 0) throw new EOFException("file is truncated: " + (end - position) + " bytes missing");
+            bytesRead = piece.read(target, from, maxBytes);
+            if (bytesRead < 0) throw new EOFException("file is truncated: " + (end - position) + " bytes missing");
         }
-        position += got;
-        return got;
+        position += bytesRead;
+        return bytesRead;
     }
 
     @Override

@@ -1,14 +1,14 @@
 package dev.kelpfs.filesystem.remote;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.core.ConflictingStateException;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filesystem.remote.RemoteFiles.Storing;
+import dev.kelpfs.filesystem.remote.RemoteFiles.StoreContext;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -49,23 +49,23 @@ import org.slf4j.LoggerFactory;
  */
 final class RemoteFetch {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFetch.class);
-    private static final int PARALLEL = 4;
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_PARALLEL_PIECES = 4;
+    private static final int MAX_ATTEMPTS = 3;
     private static final int MAX_PIECES = 1000;
     private static final Pattern MD5 = Pattern.compile("[0-9a-fA-F]{32}");
-    private static final int PIECE_SECONDS = 20;
+    private static final int PIECE_TIMEOUT_SECONDS = 20;
     /** A fetch is aborted if it receives fewer bytes than this within its stall timeout. */
-    private static final long LEAST_BYTES = 1 << 20;
+    private static final long MIN_PROGRESS_BYTES = 1 << 20;
 
-    private final Namespace names;
-    private final Storing storing;
+    private final Namespace namespace;
+    private final StoreContext storeContext;
     private final RemoteStorage storage;
     private final Location location;
     private final EntryPath path;
     private final Entry file;
     private final long bytes;
     private final int pieceBytes;
-    private final Duration patience;
+    private final Duration stallTimeout;
     private final AtomicLong received = new AtomicLong();
     private final List<CompletableFuture<List<FileChunk>>> pieces = new ArrayList<>();
     private final CompletableFuture<Entry> result = new CompletableFuture<>();
@@ -76,16 +76,16 @@ final class RemoteFetch {
      * @param stallTimeout the time allowed to receive {@value #MIN_PROGRESS_BYTES} bytes
      */
     RemoteFetch(
-            Namespace names, Storing storing, RemoteStorage storage, Location location, EntryPath path, Entry file, Duration patience) {
-        this.patience = patience;
-        this.names = names;
-        this.storing = storing;
+            Namespace namespace, StoreContext storeContext, RemoteStorage storage, Location location, EntryPath path, Entry file, Duration stallTimeout) {
+        this.stallTimeout = stallTimeout;
+        this.namespace = namespace;
+        this.storeContext = storeContext;
         this.storage = storage;
         this.location = location;
         this.path = path;
         this.file = file;
         this.bytes = file.getRemoteEntry().getRemoteSize();
-        long piece = storing.chunkBytes();
+        long piece = storeContext.chunkBytes();
         while (bytes / piece >= MAX_PIECES && piece < 1 << 29) piece *= 2;
         this.pieceBytes = (int) piece;
         for (long offset = 0; offset < bytes; offset += pieceBytes) pieces.add(new CompletableFuture<>());
@@ -93,16 +93,16 @@ final class RemoteFetch {
 
     /** Fetches the whole file. Failures are propagated to waiting readers. */
     void run() {
-        Semaphore slots = new Semaphore(PARALLEL);
+        Semaphore slots = new Semaphore(MAX_PARALLEL_PIECES);
         try {
             for (int i = 0; i < pieces.size(); i++) {
                 int piece = i;
                 acquire(slots, 1);
                 if (result.isCompletedExceptionally()) break;
-                storing.threads().execute(() -> {
+                storeContext.threads().execute(() -> {
                     try {
                         List<FileChunk> chunks = fetch(piece);
-                        if (!pieces.get(piece).complete(chunks)) storing.writer().discard(chunks);
+                        if (!pieces.get(piece).complete(chunks)) storeContext.writer().discard(chunks);
                     } catch (IOException | RuntimeException failed) {
                         pieces.get(piece).completeExceptionally(failed);
                         result.completeExceptionally(failed);
@@ -111,22 +111,22 @@ final class RemoteFetch {
                     }
                 });
             }
-            acquire(slots, PARALLEL);
+            acquire(slots, MAX_PARALLEL_PIECES);
             finish();
         } catch (InterruptedException closing) {
             fail(new InterruptedIOException("filer is shutting down"));
             Thread.currentThread().interrupt();
-        } catch (NamespaceException | IOException | RuntimeException notKept) {
-            fail(notKept);
+        } catch (NamespaceException | IOException | RuntimeException fetchFailure) {
+            fail(fetchFailure);
         }
     }
 
     private void acquire(Semaphore slots, int count) throws InterruptedException, KelpException {
         long before = received.get();
-        while (!slots.tryAcquire(count, patience.toNanos(), TimeUnit.NANOSECONDS)) {
+        while (!slots.tryAcquire(count, stallTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
             long now = received.get();
-            if (now - before < LEAST_BYTES) {
-                throw KelpException.unavailable(path + ": fetch aborted because " + location.storage() + " sent only " + (now - before) + " bytes in " + patience.toSeconds() + " seconds");
+            if (now - before < MIN_PROGRESS_BYTES) {
+                throw KelpException.unavailable(path + ": fetch aborted because " + location.storage() + " sent only " + (now - before) + " bytes in " + stallTimeout.toSeconds() + " seconds");
             }
             before = now;
         }
@@ -136,7 +136,7 @@ final class RemoteFetch {
         result.completeExceptionally(reason);
         // Readers of unfetched pieces fall back to reading from remote storage directly.
         pieces.forEach(piece -> piece.completeExceptionally(reason));
-        storing.writer().discard(chunks(pieces.stream().filter(piece -> !piece.isCompletedExceptionally())));
+        storeContext.writer().discard(chunks(pieces.stream().filter(piece -> !piece.isCompletedExceptionally())));
         LOG.warn("failed to fetch {} from {}: {}", path, location.storage(), reason.getMessage());
     }
 
@@ -147,15 +147,15 @@ final class RemoteFetch {
     private List<FileChunk> fetch(int piece) throws IOException {
         long offset = (long) piece * pieceBytes;
         long length = Math.min(pieceBytes, bytes - offset);
-        WriteTerms terms = WriteTerms.of(file.getAttributes().getMime(), length).at(offset).withTtl(Ttl.NONE).withChunksOf(pieceBytes);
+        WriteSpec terms = WriteSpec.of(file.getAttributes().getMime(), length).at(offset).withTtl(Ttl.NONE).withChunksOf(pieceBytes);
         for (int attempt = 1; ; attempt++) {
-            try (InputStream in = counted(openThere(offset, length))) {
-                WrittenContent written = storing.writer().store(path, in, terms);
+            try (InputStream in = counted(openRemote(offset, length))) {
+                WrittenContent written = storeContext.writer().store(path, in, terms);
                 if (written.bytes() == length) return written.chunks();
-                storing.writer().discard(written.chunks());
+                storeContext.writer().discard(written.chunks());
                 throw new IOException(location.storage() + " sent " + written.bytes() + " of " + length + " bytes at offset " + offset);
             } catch (IOException failed) {
-                if (attempt == ATTEMPTS || result.isCompletedExceptionally()) throw failed;
+                if (attempt == MAX_ATTEMPTS || result.isCompletedExceptionally()) throw failed;
             }
         }
     }
@@ -179,15 +179,15 @@ final class RemoteFetch {
         };
     }
 
-    private InputStream openThere(long offset, long length) throws IOException {
+    private InputStream openRemote(long offset, long length) throws IOException {
         try {
             return storage.open(location.bucket(), location.key(), file.getRemoteEntry().getRemoteETag(), offset, length);
         } catch (IOException failed) {
             if (!RemoteStorages.isOutage(failed)) throw explained(failed);
-            KelpException later =
+            KelpException unavailable =
                     KelpException.unavailable("cannot read " + path + " from " + location.storage() + ": " + failed.getMessage());
-            later.addSuppressed(failed);
-            throw later;
+            unavailable.addSuppressed(failed);
+            throw unavailable;
         }
     }
 
@@ -211,8 +211,8 @@ final class RemoteFetch {
         }
         List<FileChunk> chunks = chunks(pieces.stream());
         try {
-            result.complete(names.edit(path, current -> {
-                boolean isSame = current.isPresent() && RemoteFiles.isElsewhere(current.get())
+            result.complete(namespace.edit(path, current -> {
+                boolean isSame = current.isPresent() && RemoteFiles.isRemoteOnly(current.get())
                         && current.get().getRemoteEntry().getRemoteETag().equals(file.getRemoteEntry().getRemoteETag());
                 if (!isSame) throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was modified while it was being fetched");
                 return with(current.get(), chunks);
@@ -234,7 +234,7 @@ final class RemoteFetch {
     }
 
     private long nowNanos() {
-        return EpochNanos.now(storing.clock());
+        return EpochNanos.now(storeContext.clock());
     }
 
     /** Waits for the whole file. */
@@ -243,7 +243,7 @@ final class RemoteFetch {
             return result.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof ConflictingStateException state) throw state;
-            if (failed.getCause() instanceof KelpException later && later.reason() == KelpException.Reason.UNAVAILABLE) throw later;
+            if (failed.getCause() instanceof KelpException unavailable && unavailable.reason() == KelpException.Reason.UNAVAILABLE) throw unavailable;
             Throwable cause = Objects.requireNonNull(failed.getCause());
             throw new IOException(
                     "failed to fetch " + path + " from remote storage: " + cause.getMessage(), cause);
@@ -259,7 +259,7 @@ final class RemoteFetch {
      */
     InputStream open(long offset, long length) throws IOException {
         boolean isBehind = offset > 0 && !isStored((int) (offset / pieceBytes));
-        return isBehind ? openThere(offset, length) : new PiecewiseInputStream(offset, length, this::openNext);
+        return isBehind ? openRemote(offset, length) : new PiecewiseInputStream(offset, length, this::openNext);
     }
 
     private boolean isStored(int piece) {
@@ -271,10 +271,10 @@ final class RemoteFetch {
         int piece = (int) (offset / pieceBytes);
         long end = Math.min(bytes, (piece + 1L) * pieceBytes);
         try {
-            List<FileChunk> chunks = pieces.get(piece).get(PIECE_SECONDS, TimeUnit.SECONDS);
-            return storing.reader().open(chunks, offset, Math.min(length, end - offset));
+            List<FileChunk> chunks = pieces.get(piece).get(PIECE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return storeContext.reader().open(chunks, offset, Math.min(length, end - offset));
         } catch (ExecutionException | TimeoutException notStored) {
-            return openThere(offset, length);
+            return openRemote(offset, length);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);

@@ -29,22 +29,22 @@ public final class RemoteFiles implements AutoCloseable {
      *
      * @param chunkBytes the default chunk size
      */
-    public record Storing(FileWriter writer, ChunkReader reader, int chunkBytes, InstantSource clock, Executor threads) {}
+    public record StoreContext(FileWriter writer, ChunkReader reader, int chunkBytes, InstantSource clock, Executor threads) {}
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
     /** 64 TiB, which exceeds every provider's maximum object size. */
-    private static final long MOST_BYTES = 1L << 46;
+    private static final long MAX_BYTES = 1L << 46;
 
-    private final Namespace names;
-    private final Storing storing;
+    private final Namespace namespace;
+    private final StoreContext storeContext;
     private final MountedStorages storages;
     /** In-progress fetches, keyed by file path and object ETag. */
     private final Map<String, RemoteFetch> fetches = new ConcurrentHashMap<>();
 
-    private RemoteFiles(Namespace names, Storing storing, EndpointPolicy endpoints) {
-        this.names = names;
-        this.storing = storing;
-        this.storages = new MountedStorages(names, endpoints);
+    private RemoteFiles(Namespace namespace, StoreContext storeContext, EndpointPolicy endpoints) {
+        this.namespace = namespace;
+        this.storeContext = storeContext;
+        this.storages = new MountedStorages(namespace, endpoints);
     }
 
     /**
@@ -52,14 +52,14 @@ public final class RemoteFiles implements AutoCloseable {
      *
      * @param endpoints determines which addresses may be accessed
      */
-    public static RemoteFiles follow(Namespace names, ChangeLog log, Storing storing, EndpointPolicy endpoints) {
-        RemoteFiles files = new RemoteFiles(names, storing, endpoints);
+    public static RemoteFiles follow(Namespace namespace, ChangeLog log, StoreContext storeContext, EndpointPolicy endpoints) {
+        RemoteFiles files = new RemoteFiles(namespace, storeContext, endpoints);
         files.storages.follow(log);
         return files;
     }
 
     /** Returns whether a file's content exists only in remote storage. */
-    public static boolean isElsewhere(Entry file) {
+    public static boolean isRemoteOnly(Entry file) {
         return EntryContent.isRemoteOnly(file);
     }
 
@@ -78,22 +78,22 @@ public final class RemoteFiles implements AutoCloseable {
      * @return the entry with its chunks, or the same entry if it already had them
      * @throws IOException if the fetch fails
      */
-    public Entry keep(EntryPath path, Entry file) throws IOException {
-        return isElsewhere(file) ? fetch(path, file).await() : file;
+    public Entry ensureLocal(EntryPath path, Entry file) throws IOException {
+        return isRemoteOnly(file) ? fetch(path, file).await() : file;
     }
 
     private RemoteFetch fetch(EntryPath path, Entry file) throws IOException {
         Location location = storages.mounts().locate(path.toString(), file)
                 .orElseThrow(() -> new IOException(path + " is in remote storage, but no mount covers it; see remote.mount"));
-        if (file.getRemoteEntry().getRemoteSize() > MOST_BYTES) {
-            throw new IOException(path + " is " + file.getRemoteEntry().getRemoteSize() + " bytes in remote storage; the fetch limit is " + MOST_BYTES);
+        if (file.getRemoteEntry().getRemoteSize() > MAX_BYTES) {
+            throw new IOException(path + " is " + file.getRemoteEntry().getRemoteSize() + " bytes in remote storage; the fetch limit is " + MAX_BYTES);
         }
         RemoteStorage storage = storages.storage(location.storage());
         String key = path + "\n" + file.getRemoteEntry().getRemoteETag();
         RemoteFetch[] started = new RemoteFetch[1];
         RemoteFetch fetch = fetches.computeIfAbsent(
-                key, _ -> started[0] = new RemoteFetch(names, storing, storage, location, path, file, PATIENCE));
-        if (started[0] != null) storing.threads.execute(() -> {
+                key, _ -> started[0] = new RemoteFetch(namespace, storeContext, storage, location, path, file, STALL_TIMEOUT));
+        if (started[0] != null) storeContext.threads.execute(() -> {
             try {
                 fetch.run();
             } finally {
@@ -104,8 +104,8 @@ public final class RemoteFiles implements AutoCloseable {
     }
 
     /** Returns the current entry if its content has been fetched in the meantime. */
-    static Optional<Entry> arrived(Namespace names, EntryPath path) throws IOException {
-        return names.find(path).filter(now -> !isElsewhere(now));
+    static Optional<Entry> arrived(Namespace namespace, EntryPath path) throws IOException {
+        return namespace.find(path).filter(now -> !isRemoteOnly(now));
     }
 
     @Override

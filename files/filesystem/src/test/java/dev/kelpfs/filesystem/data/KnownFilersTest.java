@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class KnownFilersTest {
     /** A client copies the metadata, as filer.migrate does, and never returns. */
     @Test
-    void onlyAFilerInAGroupKeepsDataForWhoHasItsNames() throws IOException {
-        assertThat(deletableAfterACopy(true)).isZero();
-        assertThat(deletableAfterACopy(false)).isPositive();
+    void onlyGroupMemberRetainsDataForFollowers() throws IOException {
+        assertThat(deletableAfterCopy(true)).isZero();
+        assertThat(deletableAfterCopy(false)).isPositive();
     }
 
     /**
@@ -26,18 +26,18 @@ class KnownFilersTest {
      * everywhere.
      */
     @Test
-    void nobodyIsLetInWhileNothingCanBeChanged() throws IOException {
+    void rejectsNewFilersWhileChangesAreRejected() throws IOException {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         KnownFilers others = KnownFilers.open(store, log, Ticker.system(), true);
-        log.refuseChanges("it was offline");
+        log.rejectChanges("it was offline");
         for (int i = 0; i < 2; i++) assertThatThrownBy(() -> others.add(7, "")).hasMessageContaining("it was offline");
-        log.refuseChanges("");
+        log.rejectChanges("");
         others.add(7, "");
         assertThat(others.list()).hasSize(1);
     }
 
-    private static long deletableAfterACopy(boolean isInGroup) throws IOException {
+    private static long deletableAfterCopy(boolean isInGroup) throws IOException {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         AtomicLong minutes = new AtomicLong();

@@ -72,22 +72,22 @@ class RemoteFetchTest {
      *
      * @param memory the memory budget for storing chunks
      */
-    private static void fetch(int bytes, RemoteStorage storage, ChunkMemory memory, Duration patience, Check check) throws Exception {
+    private static void fetch(int bytes, RemoteStorage storage, ChunkMemory memory, Duration timeout, Check check) throws Exception {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         PathPlacement placement = new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                Namespace names = Namespace.open(
+                Namespace namespace = Namespace.open(
                         store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
-            names.create(PATH, file(bytes), WriteOptions.DEFAULT);
+            namespace.create(PATH, file(bytes), WriteOptions.DEFAULT);
             Chunks chunks = new Chunks();
             FileWriter writer = new FileWriter(
-                    new ChunkWriter(chunks, memory, threads, new SecureRandom()), names, placement,
+                    new ChunkWriter(chunks, memory, threads, new SecureRandom()), namespace, placement,
                     new FileWriter.Settings(CHUNK_BYTES, 0, false), InstantSource.system());
             ChunkReader reader = new ChunkReader(chunks, new ChunkMemory(ENOUGH_MEMORY), threads);
             RemoteFetch fetch = new RemoteFetch(
-                    names, new RemoteFiles.Storing(writer, reader, CHUNK_BYTES, InstantSource.system(), threads), storage,
-                    new Location("far", "b", "film"), PATH, file(bytes), patience);
+                    namespace, new RemoteFiles.StoreContext(writer, reader, CHUNK_BYTES, InstantSource.system(), threads), storage,
+                    new Location("far", "b", "film"), PATH, file(bytes), timeout);
             threads.execute(fetch::run);
             check.run(fetch, reader);
         }
@@ -95,14 +95,14 @@ class RemoteFetchTest {
 
     /** Regression test: a standalone S3 gateway waited for hours. */
     @Test
-    void aStorageThatSendsAlmostNothingIsGivenUp() throws Exception {
-        CountDownLatch over = new CountDownLatch(1);
-        fetch(50 << 20, new TricklingStorage(over), new ChunkMemory(ENOUGH_MEMORY), Duration.ofMillis(100), (fetch, reader) -> {
+    void abortsStalledFetch() throws Exception {
+        CountDownLatch done = new CountDownLatch(1);
+        fetch(50 << 20, new TricklingStorage(done), new ChunkMemory(ENOUGH_MEMORY), Duration.ofMillis(100), (fetch, reader) -> {
             try {
                 assertThatThrownBy(fetch::await).hasMessageContaining("far").isInstanceOfSatisfying(
                         KelpException.class, failed -> assertThat(failed.reason()).isEqualTo(KelpException.Reason.UNAVAILABLE));
             } finally {
-                over.countDown();
+                done.countDown();
             }
         });
     }
@@ -112,16 +112,16 @@ class RemoteFetchTest {
      * rest of the piece read as zeros.
      */
     @Test
-    void allOfAFileComesAlsoWhileMemoryIsFull() throws Exception {
+    void fetchesWholeFileWhenMemoryIsFull() throws Exception {
         byte[] content = new Seed(1).bytes(3 * CHUNK_BYTES / 2);
         ChunkMemory memory = new ChunkMemory(128 << 10);
-        CountDownLatch begun = new CountDownLatch(1);
-        CountDownLatch over = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch done = new CountDownLatch(1);
         FutureTask<?> other = new FutureTask<>(() -> new ChunkWriter(new Chunks(), memory, Runnable::run, new SecureRandom())
-                .write(waiting(begun, over), WritePlan.of(Placement.DEFAULT, 1)));
+                .write(blockingStream(started, done), WritePlan.of(Placement.DEFAULT, 1)));
         Thread.ofVirtual().start(other);
         try {
-            begun.await();
+            started.await();
             fetch(content.length, new FullStorage(content), memory, Duration.ofMinutes(1), (fetch, reader) -> {
                 Entry fetched = fetch.await();
                 assertThat(reader.open(fetched.getChunksList(), 0, content.length).readAllBytes()).isEqualTo(content);
@@ -129,40 +129,40 @@ class RemoteFetchTest {
                 assertThat(fetched.getChunksCount()).as("the two pieces were split").isGreaterThan(2);
             });
         } finally {
-            over.countDown();
+            done.countDown();
             other.get();
         }
     }
 
     /** Returns the stream of another upload, which blocks while holding half of the memory. */
-    private static InputStream waiting(CountDownLatch begun, CountDownLatch over) {
+    private static InputStream blockingStream(CountDownLatch started, CountDownLatch done) {
         return new InputStream() {
             @Override
             public int read() throws IOException {
-                begun.countDown();
-                await(over);
+                started.countDown();
+                await(done);
                 return -1;
             }
         };
     }
 
-    private static void await(CountDownLatch over) throws IOException {
+    private static void await(CountDownLatch done) throws IOException {
         try {
-            over.await();
+            done.await();
         } catch (InterruptedException interrupted) {
             throw new InterruptedIOException("interrupted");
         }
     }
 
     /** A storage with a single object that supports only range reads. */
-    private abstract static class FarStorage implements RemoteStorage {
+    private abstract static class StubStorage implements RemoteStorage {
         @Override
         public List<String> buckets() {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public void makeBucket(String name) {
+        public void createBucket(String name) {
             throw new UnsupportedOperationException();
         }
 
@@ -200,7 +200,7 @@ class RemoteFetchTest {
         public void close() {}
     }
 
-    private static final class FullStorage extends FarStorage {
+    private static final class FullStorage extends StubStorage {
         private final byte[] content;
 
         FullStorage(byte[] content) {
@@ -214,22 +214,22 @@ class RemoteFetchTest {
     }
 
     /** Sends one byte and then stalls until the test ends. */
-    private static final class TricklingStorage extends FarStorage {
-        private final CountDownLatch over;
+    private static final class TricklingStorage extends StubStorage {
+        private final CountDownLatch done;
 
-        TricklingStorage(CountDownLatch over) {
-            this.over = over;
+        TricklingStorage(CountDownLatch done) {
+            this.done = done;
         }
 
         @Override
         public InputStream open(String bucket, String key, String etag, long offset, long length) {
             return new InputStream() {
-                private boolean hasBegun;
+                private boolean hasStarted;
 
                 @Override
                 public int read() throws IOException {
-                    if (hasBegun) RemoteFetchTest.await(over);
-                    hasBegun = true;
+                    if (hasStarted) RemoteFetchTest.await(done);
+                    hasStarted = true;
                     return 0;
                 }
 

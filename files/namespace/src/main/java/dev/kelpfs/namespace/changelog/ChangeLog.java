@@ -38,16 +38,16 @@ public final class ChangeLog {
     /** Key of the store's signature, as in SeaweedFS stores. Source: docs/protocol/filer.md, Events. */
     static final ByteString SIGNATURE_KEY = ByteString.copyFromUtf8("filer.store.id");
     /** Key of the latest dropped event's timestamp, stored in decimal. */
-    private static final ByteString FORGOTTEN_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
+    private static final ByteString DROPPED_UNTIL_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
     private static final long LOST_NANOS = 1_000_000_000;
-    private static final int EVENTS_IN_PAGE = 1000;
+    private static final int EVENTS_PER_PAGE = 1000;
 
     private final EntryStore store;
     private final InstantSource clock;
     private final int signature;
     private final GroupCommit commits;
     /** Events up to this time may have been dropped; 0 if none have been. */
-    private volatile long forgottenNanos;
+    private volatile long droppedUntilNanos;
     /** Actions to run after changes in a directory. */
     private final Map<String, List<Runnable>> watched = new ConcurrentHashMap<>();
     private final OpenUploads uploads = new OpenUploads();
@@ -55,23 +55,23 @@ public final class ChangeLog {
     private final EntryVersions versions;
     private final RenamedData renamed;
     private final PendingRenames moves;
-    private final LogEpochs starts;
+    private final LogEpochs epochs;
     /** Whether upload records from a previous run may exist. */
     private volatile boolean hasOldUploads;
     private volatile boolean isShared;
     /** The reason changes are rejected, or empty if they are accepted. */
-    private volatile String refusal = "";
+    private volatile String rejection = "";
 
-    private ChangeLog(EntryStore store, InstantSource clock, int signature, LogEpochs starts) throws IOException {
+    private ChangeLog(EntryStore store, InstantSource clock, int signature, LogEpochs epochs) throws IOException {
         this.store = store;
         this.clock = clock;
         this.signature = signature;
         this.versions = EntryVersions.open(store, signature);
         this.renamed = new RenamedData(store);
         this.moves = new PendingRenames(store);
-        this.starts = starts;
+        this.epochs = epochs;
         this.commits = new GroupCommit(
-                store, clock, signature, uploads, versions, renamed, moves, starts.openedNanos(), store.lastNumber(Journal.EVENTS));
+                store, clock, signature, uploads, versions, renamed, moves, epochs.openedNanos(), store.lastNumber(Journal.EVENTS));
         store.read(Journal.UPLOADS, 0, record -> hasOldUploads = uploads.restore(record));
     }
 
@@ -86,18 +86,18 @@ public final class ChangeLog {
         // Continue after the last event in case the clock went backwards. Events lost in a power failure had later
         // timestamps that other filers may know, so those must not be reused.
         long now = GroupCommit.nanos(clock.instant());
-        long forgotten = store.value(FORGOTTEN_KEY).map(value -> Long.parseLong(value.toStringUtf8())).orElse(0L);
+        long droppedUntil = store.value(DROPPED_UNTIL_KEY).map(value -> Long.parseLong(value.toStringUtf8())).orElse(0L);
         // Applies even if all events were dropped. Earlier timestamps would make the other filers appear to have been
         // offline too long.
-        long last = Math.max(forgotten, LogEpochs.latestNanos(store));
+        long last = Math.max(droppedUntil, LogEpochs.latestNanos(store));
         for (Journal journal : Journal.values()) last = Math.max(last, store.lastNumber(journal));
         long opened = LogEpochs.nextNanos(store, last < now ? now : last + LOST_NANOS);
         ChangeLog log = new ChangeLog(store, clock, signature, LogEpochs.open(store, random.nextLong(1, Long.MAX_VALUE), opened));
         if (log.recordsVersions()) {
-            store.apply(List.of(log.starts.record()));
+            store.apply(List.of(log.epochs.record()));
             store.sync();
         }
-        log.forgottenNanos = forgotten;
+        log.droppedUntilNanos = droppedUntil;
         return log;
     }
 
@@ -133,14 +133,14 @@ public final class ChangeLog {
         if (versions.isRecording()) return;
         StoreTransaction change = begin();
         change.syncOnCommit();
-        change.addToJournal(starts.record());
+        change.addToJournal(epochs.record());
         change.addToJournal(versions.record());
         commit(change);
     }
 
     /** Converts a timestamp in this log into a position for another filer to store. */
     public LogPosition position(long nanos) {
-        return new LogPosition(nanos, starts.current());
+        return new LogPosition(nanos, epochs.current());
     }
 
     /**
@@ -148,7 +148,7 @@ public final class ChangeLog {
      * the position's timestamp if this filer has since lost changes and made others.
      */
     public long validNanos(LogPosition position) {
-        return starts.valid(position);
+        return epochs.valid(position);
     }
 
     /** Returns whether other filers follow or have followed this one, or its metadata has been copied. */
@@ -157,7 +157,7 @@ public final class ChangeLog {
     }
 
     /** Records that another filer shares this namespace and may modify it concurrently. */
-    public void share() {
+    public void markShared() {
         isShared = true;
     }
 
@@ -199,7 +199,7 @@ public final class ChangeLog {
      * has since lost.
      */
     public long openedNanos() {
-        return starts.openedNanos();
+        return epochs.openedNanos();
     }
 
     /** Returns the collections of deleted buckets whose data has not been removed yet. */
@@ -212,8 +212,8 @@ public final class ChangeLog {
      *
      * @param reason the message for clients, or empty to accept changes again
      */
-    public void refuseChanges(String reason) {
-        refusal = reason;
+    public void rejectChanges(String reason) {
+        rejection = reason;
     }
 
     /** Starts a transaction. */
@@ -228,7 +228,7 @@ public final class ChangeLog {
      * @throws IOException if the store failed; the outcome is then unknown, but the changes are never partially applied
      */
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
-        requireChangeable();
+        requireWritable();
         Set<FileId> stored = uploads.end(transaction);
         // Do this before the commit, because a bucket with that name could be created right after it.
         for (DataDeletion deletion : transaction.unneeded) {
@@ -240,8 +240,8 @@ public final class ChangeLog {
         return events;
     }
 
-    private void requireChangeable() throws IOException {
-        if (!refusal.isEmpty()) throw new IOException("this filer is rejecting writes: " + refusal);
+    private void requireWritable() throws IOException {
+        if (!rejection.isEmpty()) throw new IOException("this filer is rejecting writes: " + rejection);
     }
 
     /**
@@ -268,8 +268,8 @@ public final class ChangeLog {
      * @param appliedNanos the position that all other filers have applied, with all their earlier changes having
      *     arrived here
      */
-    public void discardUploads(long heardNanos) throws IOException {
-        if (!hasOldUploads || heardNanos < openedNanos()) return;
+    public void discardUploads(long appliedNanos) throws IOException {
+        if (!hasOldUploads || appliedNanos < openedNanos()) return;
         List<FileChunk> chunks = new ArrayList<>();
         store.read(Journal.UPLOADS, 0, record -> record.number() <= openedNanos() && chunks.addAll(OpenUploads.chunks(record)));
         if (!chunks.isEmpty()) {
@@ -287,11 +287,11 @@ public final class ChangeLog {
      * earlier.
      */
     public long droppedUntilNanos() {
-        return forgottenNanos;
+        return droppedUntilNanos;
     }
 
     /** Drops events older than the given age. */
-    public void forget(Duration age) throws IOException {
+    public void dropOlderThan(Duration age) throws IOException {
         // An external database prunes the empty parts of a journal on read, and nothing else reads this journal.
         store.read(Journal.UPLOADS, 0, open -> true);
         long oldest = GroupCommit.nanos(clock.instant().minus(age));
@@ -302,12 +302,12 @@ public final class ChangeLog {
         });
         if (!isAny[0]) return;
         // A peer that had all the dropped events can keep following, no matter how long either filer was down.
-        long until = versions.isRecording() ? forgetVersions(oldest) : oldest;
+        long until = versions.isRecording() ? dropVersions(oldest) : oldest;
         StoreTransaction change = begin();
         change.addToJournal(new StoreChange.Remove(Journal.EVENTS, 1, until));
-        change.putValue(FORGOTTEN_KEY, ByteString.copyFromUtf8(Long.toString(until)));
+        change.putValue(DROPPED_UNTIL_KEY, ByteString.copyFromUtf8(Long.toString(until)));
         // Set before deleting the events, so that no subscription can start in between.
-        forgottenNanos = until;
+        droppedUntilNanos = until;
         commit(change);
     }
 
@@ -316,7 +316,7 @@ public final class ChangeLog {
      *
      * @return the timestamp of the latest event up to that time
      */
-    private long forgetVersions(long until) throws IOException {
+    private long dropVersions(long until) throws IOException {
         long[] position = new long[1];
         List<SubscribeMetadataResponse> page = new ArrayList<>();
         do {
@@ -324,9 +324,9 @@ public final class ChangeLog {
             read(position[0], event -> {
                 if (event.getTsNs() > until) return false;
                 position[0] = event.getTsNs();
-                return page.add(event) && page.size() < EVENTS_IN_PAGE;
+                return page.add(event) && page.size() < EVENTS_PER_PAGE;
             });
-            commits.applyAlone(() -> versions.outdated(page, until));
+            commits.applyExclusively(() -> versions.outdated(page, until));
         } while (!page.isEmpty());
         return position[0];
     }
@@ -348,8 +348,8 @@ public final class ChangeLog {
 
     /** Syncs the store, so that everything committed before this call survives a power loss. */
     public void sync() throws IOException {
-        if (store.syncsBesideChanges()) {
-            requireChangeable();
+        if (store.supportsConcurrentSync()) {
+            requireWritable();
             store.sync();
             return;
         }
@@ -367,16 +367,16 @@ public final class ChangeLog {
             }
             return;
         }
-        IOException[] damaged = new IOException[1];
+        IOException[] corruption = new IOException[1];
         store.read(Journal.EVENTS, afterNanos, record -> {
             try {
                 return reader.read(SubscribeMetadataResponse.parseFrom(record.bytes()));
             } catch (IOException failed) {
-                damaged[0] = new IOException("change log event " + record.number() + " is corrupt", failed);
+                corruption[0] = new IOException("change log event " + record.number() + " is corrupt", failed);
                 return false;
             }
         });
-        if (damaged[0] != null) throw damaged[0];
+        if (corruption[0] != null) throw corruption[0];
     }
 
     /** Returns whether there are currently any events after the given time. */

@@ -17,13 +17,13 @@ import java.util.concurrent.TimeoutException;
  * wait, or its data would be deleted along with the old bucket's. Thread-safe.
  */
 public final class DroppedCollections {
-    private static final int MAX_TIMES = 10_000;
+    private static final int MAX_DROP_TIMES = 10_000;
     private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
     /** Pending deletions by collection name, completed when the data is gone. */
-    private final ConcurrentMap<String, CompletableFuture<Void>> left = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
     /** When each collection was last dropped, in nanoseconds since the epoch. */
-    private final Cache<String, Long> dropTimes = Caffeine.newBuilder().maximumSize(MAX_TIMES).executor(Runnable::run).build();
+    private final Cache<String, Long> dropTimes = Caffeine.newBuilder().maximumSize(MAX_DROP_TIMES).executor(Runnable::run).build();
     private volatile boolean isFollowed;
 
     DroppedCollections() {}
@@ -41,7 +41,7 @@ public final class DroppedCollections {
     void add(String name, long nowNanos) {
         if (!isFollowed) return;
         dropTimes.put(name, nowNanos);
-        left.computeIfAbsent(name, same -> new CompletableFuture<>());
+        pending.computeIfAbsent(name, unused -> new CompletableFuture<>());
     }
 
     /** Returns whether a collection, and the data in it, was dropped after the given time. */
@@ -52,12 +52,12 @@ public final class DroppedCollections {
 
     /** Records that a collection's data has been deleted. */
     public void deleted(String name) {
-        CompletableFuture<Void> waited = left.remove(name);
-        if (waited != null) waited.complete(null);
+        CompletableFuture<Void> deletion = pending.remove(name);
+        if (deletion != null) deletion.complete(null);
     }
 
     public boolean isEmpty() {
-        return left.isEmpty();
+        return pending.isEmpty();
     }
 
     /**
@@ -66,12 +66,12 @@ public final class DroppedCollections {
      * @return false on timeout
      */
     public boolean awaitDeleted(String name) throws InterruptedIOException {
-        CompletableFuture<Void> deleted = left.get(name);
+        CompletableFuture<Void> deleted = pending.get(name);
         if (deleted == null) return true;
         try {
             deleted.get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
-        } catch (TimeoutException late) {
+        } catch (TimeoutException timeout) {
             return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -64,10 +64,10 @@ final class EntryVersions {
     /** Adds the versions of the paths in an event. */
     void add(SubscribeMetadataResponse event, StoreTransaction transaction, List<StoreChange> changes) throws IOException {
         if (!isRecording) return;
-        EntryVersion here = new EntryVersion(event.getTsNs(), signature);
+        EntryVersion local = new EntryVersion(event.getTsNs(), signature);
         for (EntryPath path : EventPaths.of(event)) {
             if (transaction.unversioned.contains(path)) continue;
-            EntryVersion version = transaction.replicated.isEmpty() ? here : replicated(transaction.replicated.get(), path, here);
+            EntryVersion version = transaction.replicated.isEmpty() ? local : replicated(transaction.replicated.get(), path, local);
             if (version.equals(EntryVersion.NONE)) continue;
             changes.add(new StoreChange.PutValue(key(path), version.encode()));
             addLink(event.getEventNotification().getOldEntry().getHardLinkId(), version, changes);
@@ -84,9 +84,9 @@ final class EntryVersions {
      * Returns the version of a path in a replicated change. A parent created implicitly for a replicated entry must not
      * supersede another filer's copy.
      */
-    private EntryVersion replicated(StoreTransaction.Replicated change, EntryPath path, EntryVersion here) throws IOException {
+    private EntryVersion replicated(StoreTransaction.Replicated change, EntryPath path, EntryVersion local) throws IOException {
         if (path.equals(change.path())) return change.version();
-        return of(path).equals(EntryVersion.NONE) ? EntryVersion.NONE : here;
+        return of(path).equals(EntryVersion.NONE) ? EntryVersion.NONE : local;
     }
 
     /** Returns the changes that remove these events' versions, except for paths changed after the given time. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * and journal record a unique, increasing timestamp. Thread-safe.
  */
 final class GroupCommit {
-    private static final int MAX_CHANGES_IN_GROUP = 4096;
+    private static final int MAX_CHANGES_PER_GROUP = 4096;
 
     private final EntryStore store;
     private final InstantSource clock;
@@ -39,18 +39,18 @@ final class GroupCommit {
     private final RenamedData renamed;
     private final PendingRenames moves;
     private final long openedNanos;
-    private final Queue<Waiting> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<PendingCommit> queue = new ConcurrentLinkedQueue<>();
     /** Whether a thread is currently writing a group. */
     private final AtomicBoolean hasWriter = new AtomicBoolean();
     private final ReentrantLock writing = new ReentrantLock();
     /** The latest assigned timestamp. */
     @GuardedBy("writing")
-    private long givenNanos;
+    private long assignedNanos;
     /** Timestamp of the latest transaction. Everything up to it is readable. */
     private volatile long committedNanos;
     /** Timestamp of the latest event. Transactions without events may be later. */
     private volatile long eventNanos;
-    private final Object news = new Object();
+    private final Object eventMonitor = new Object();
     private final RecentEvents recent;
 
     /**
@@ -69,7 +69,7 @@ final class GroupCommit {
         this.renamed = renamed;
         this.moves = moves;
         this.openedNanos = openedNanos;
-        this.givenNanos = openedNanos;
+        this.assignedNanos = openedNanos;
         this.committedNanos = openedNanos;
         this.eventNanos = lastEventNanos;
         this.recent = new RecentEvents(openedNanos);
@@ -79,7 +79,7 @@ final class GroupCommit {
      * A transaction being committed. Its other fields are owned by the thread that writes the group until that
      * finishes.
      */
-    private static final class Waiting {
+    private static final class PendingCommit {
         final StoreTransaction transaction;
         final List<SubscribeMetadataResponse> events;
         final List<StoreChange> changes = new ArrayList<>();
@@ -88,7 +88,7 @@ final class GroupCommit {
         @Nullable IOException failure;
         volatile boolean done;
 
-        Waiting(StoreTransaction transaction) {
+        PendingCommit(StoreTransaction transaction) {
             this.transaction = transaction;
             this.events = new ArrayList<>(transaction.events.size());
         }
@@ -105,7 +105,7 @@ final class GroupCommit {
      * @return its events, with their timestamps
      */
     List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
-        Waiting waiter = new Waiting(transaction);
+        PendingCommit waiter = new PendingCommit(transaction);
         queue.add(waiter);
         while (!waiter.done) {
             if (hasWriter.compareAndSet(false, true)) writeFor(waiter);
@@ -119,7 +119,7 @@ final class GroupCommit {
      * Writes the next group unless the transaction is already done. All threads in a group are woken together: if each
      * had to take a lock first they would wake serially, and waking a thread takes milliseconds on a busy machine.
      */
-    private void writeFor(Waiting waiter) {
+    private void writeFor(PendingCommit waiter) {
         writing.lock();
         try {
             if (!waiter.done) writeGroup();
@@ -127,7 +127,7 @@ final class GroupCommit {
             writing.unlock();
             hasWriter.set(false);
             // A thread that arrived during the write is waiting and must write the next group.
-            Waiting next = queue.peek();
+            PendingCommit next = queue.peek();
             if (next != null) next.wakeUps.release();
         }
     }
@@ -138,7 +138,7 @@ final class GroupCommit {
         List<StoreChange> changes() throws IOException;
     }
 
-    void applyAlone(Exclusive work) throws IOException {
+    void applyExclusively(Exclusive work) throws IOException {
         writing.lock();
         try {
             store.apply(work.changes());
@@ -159,8 +159,8 @@ final class GroupCommit {
     long settledNanos() {
         writing.lock();
         try {
-            givenNanos = Math.max(givenNanos, nanos(clock.instant()));
-            return givenNanos;
+            assignedNanos = Math.max(assignedNanos, nanos(clock.instant()));
+            return assignedNanos;
         } finally {
             writing.unlock();
         }
@@ -208,20 +208,20 @@ final class GroupCommit {
     @SuppressWarnings("WaitNotInLoop") // callers poll in a loop, so an early return is harmless
     boolean awaitAfter(long nanos, Duration limit) throws InterruptedException {
         if (eventNanos > nanos) return true;
-        synchronized (news) {
-            if (eventNanos <= nanos) news.wait(Math.max(1, limit.toMillis()));
+        synchronized (eventMonitor) {
+            if (eventNanos <= nanos) eventMonitor.wait(Math.max(1, limit.toMillis()));
         }
         return eventNanos > nanos;
     }
 
     @GuardedBy("writing")
     private void writeGroup() {
-        List<Waiting> group = new ArrayList<>();
+        List<PendingCommit> group = new ArrayList<>();
         boolean durable = false;
         renamed.beginGroup();
         try {
-            for (int changes = 0; changes < MAX_CHANGES_IN_GROUP; changes += group.getLast().changes.size()) {
-                Waiting next = queue.poll();
+            for (int changes = 0; changes < MAX_CHANGES_PER_GROUP; changes += group.getLast().changes.size()) {
+                PendingCommit next = queue.poll();
                 if (next == null) break;
                 group.add(next);
                 durable |= next.transaction.isDurable();
@@ -230,27 +230,27 @@ final class GroupCommit {
             apply(group);
             // Do this before announcing that the events are readable.
             if (group.stream().allMatch(each -> each.failure == null)) group.forEach(each -> recent.add(each.events));
-            else recent.forget(givenNanos);
-            committedNanos = givenNanos;
-            for (Waiting each : group) if (each.failure == null) made(each);
+            else recent.invalidate(assignedNanos);
+            committedNanos = assignedNanos;
+            for (PendingCommit each : group) if (each.failure == null) onCommitted(each);
             if (durable) store.sync();
         } catch (IOException failed) {
-            recent.forget(givenNanos);
+            recent.invalidate(assignedNanos);
             group.forEach(each -> each.failure = failed);
         } catch (RuntimeException | Error bug) {
-            recent.forget(givenNanos);
+            recent.invalidate(assignedNanos);
             IOException failure = new IOException("failed to apply the change: " + bug, bug);
             group.forEach(each -> each.failure = failure);
         }
-        group.forEach(Waiting::finish);
-        synchronized (news) {
-            news.notifyAll();
+        group.forEach(PendingCommit::finish);
+        synchronized (eventMonitor) {
+            eventMonitor.notifyAll();
         }
     }
 
-    private void made(Waiting each) {
+    private void onCommitted(PendingCommit each) {
         if (!each.events.isEmpty()) eventNanos = each.events.getLast().getTsNs();
-        each.transaction.move.ifPresent(move -> moves.made(eventNanos, move));
+        each.transaction.move.ifPresent(move -> moves.committed(eventNanos, move));
         each.transaction.announcedMove.ifPresent(moves::end);
     }
 
@@ -258,34 +258,34 @@ final class GroupCommit {
      * Applies a group. A change that the store rejects, such as a name the database cannot hold, must not fail the rest
      * of its group.
      */
-    private void apply(List<Waiting> group) throws IOException {
-        List<StoreChange> together = new ArrayList<>();
-        group.forEach(each -> together.addAll(each.changes));
+    private void apply(List<PendingCommit> group) throws IOException {
+        List<StoreChange> combined = new ArrayList<>();
+        group.forEach(each -> combined.addAll(each.changes));
         try {
-            store.apply(together);
+            store.apply(combined);
         } catch (IOException failed) {
             if (group.size() == 1) throw failed;
-            for (Waiting each : group) {
+            for (PendingCommit each : group) {
                 // Throws if the store is unreachable, since there is then no point in waiting for each remaining change
                 // to time out.
                 store.value(ChangeLog.SIGNATURE_KEY);
                 try {
                     store.apply(each.changes);
-                } catch (IOException refused) {
-                    each.failure = refused;
+                } catch (IOException rejected) {
+                    each.failure = rejected;
                 }
             }
         }
     }
 
     @GuardedBy("writing")
-    private void collect(Waiting waiting) throws IOException {
+    private void collect(PendingCommit waiting) throws IOException {
         StoreTransaction transaction = waiting.transaction;
         List<StoreChange> changes = waiting.changes;
         changes.addAll(transaction.changes);
         // Later local changes must get later timestamps than what they replace, even if the other filer's clock is
         // ahead.
-        givenNanos = Math.max(givenNanos, transaction.afterNanos);
+        assignedNanos = Math.max(assignedNanos, transaction.afterNanos);
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification.Builder content = event.getEventNotificationBuilder();
             if (!content.getSignaturesList().contains(signature)) content.addSignatures(signature);
@@ -308,8 +308,8 @@ final class GroupCommit {
 
     @GuardedBy("writing")
     private long nextNanos() {
-        givenNanos = LogEpochs.likeStart(openedNanos, Math.max(givenNanos + 1, nanos(clock.instant())));
-        return givenNanos;
+        assignedNanos = LogEpochs.alignToStart(openedNanos, Math.max(assignedNanos + 1, nanos(clock.instant())));
+        return assignedNanos;
     }
 
     static long nanos(Instant time) {

@@ -19,7 +19,7 @@ final class LogEpochs {
     /** Three years of history for a filer that restarts daily. */
     private static final int MAX_STARTS = 1000;
     /** Number of consecutive starts that are guaranteed to assign distinct timestamps. */
-    private static final int STARTS_APART = 1 << 10;
+    private static final int TIMESTAMP_STRIDE = 1 << 10;
 
     private final LogStart current;
     /** The recorded starts, oldest first. Excludes the current one until it is recorded. */
@@ -54,7 +54,7 @@ final class LogEpochs {
      * @param earliestNanos the lower bound; the result is at most a microsecond later
      */
     static long nextNanos(EntryStore store, long earliestNanos) throws IOException {
-        return likeStart(latestNanos(store) + 1, earliestNanos);
+        return alignToStart(latestNanos(store) + 1, earliestNanos);
     }
 
     /**
@@ -62,8 +62,8 @@ final class LogEpochs {
      * by their low bits. Otherwise a timestamp assigned before a power loss could be reused, and other filers would
      * mistake two different changes for the same one.
      */
-    static long likeStart(long openedNanos, long earliestNanos) {
-        return earliestNanos + Math.floorMod(openedNanos - earliestNanos, STARTS_APART);
+    static long alignToStart(long openedNanos, long earliestNanos) {
+        return earliestNanos + Math.floorMod(openedNanos - earliestNanos, TIMESTAMP_STRIDE);
     }
 
     private static List<LogStart> read(EntryStore store) throws IOException {

@@ -25,7 +25,7 @@ public record LogPosition(long nanos, long start) {
     }
 
     /** Returns whether this position should replace an earlier one from the same log. */
-    public boolean isBehind(LogPosition earlier) {
+    public boolean supersedes(LogPosition earlier) {
         return start != earlier.start || nanos > earlier.nanos;
     }
 }

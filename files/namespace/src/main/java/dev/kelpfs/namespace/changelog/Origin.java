@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record Origin(List<Integer> signatures, boolean fromOtherCluster) {
     /** A change made by a client of this filer. */
-    public static final Origin HERE = new Origin(List.of(), false);
+    public static final Origin LOCAL = new Origin(List.of(), false);
 
     public Origin {
         signatures = List.copyOf(signatures);

@@ -29,19 +29,19 @@ public final class PendingRenames {
      *
      * @param isCommitted false while it is being written or its outcome is unknown
      */
-    private record Move(EntryPath from, EntryPath to, boolean isMade) {
-        static Move of(DirectoryMove move, boolean isMade) {
-            return new Move(EntryPath.parse(move.getFrom()), EntryPath.parse(move.getTo()), isMade);
+    private record Move(EntryPath from, EntryPath to, boolean isCommitted) {
+        static Move of(DirectoryMove move, boolean isCommitted) {
+            return new Move(EntryPath.parse(move.getFrom()), EntryPath.parse(move.getTo()), isCommitted);
         }
 
-        boolean concerns(EntryPath path) {
+        boolean affects(EntryPath path) {
             return path.isBelow(from) || path.isBelow(to);
         }
     }
 
     PendingRenames(EntryStore store) throws IOException {
         this.store = store;
-        for (JournalRecord open : recorded()) made(open.number(), DirectoryMove.parseFrom(open.bytes()));
+        for (JournalRecord open : recorded()) committed(open.number(), DirectoryMove.parseFrom(open.bytes()));
     }
 
     /** Returns the journal records, each a {@link DirectoryMove}. */
@@ -70,7 +70,7 @@ public final class PendingRenames {
     public OptionalLong find(DirectoryMove move) throws IOException {
         for (JournalRecord open : recorded()) {
             if (!open.bytes().equals(move.toByteString())) continue;
-            made(open.number(), move);
+            committed(open.number(), move);
             return OptionalLong.of(open.number());
         }
         moves.values().remove(Move.of(move, false));
@@ -78,7 +78,7 @@ public final class PendingRenames {
     }
 
     /** Returns the current path of an entry that was below the old path of a pending rename. */
-    public Optional<EntryPath> placeOf(EntryPath path) {
+    public Optional<EntryPath> currentPathOf(EntryPath path) {
         return moves.values().stream().filter(move -> path.isBelow(move.from)).map(move -> path.moved(move.from, move.to)).findFirst();
     }
 
@@ -87,7 +87,7 @@ public final class PendingRenames {
         moves.put(nanos, Move.of(move, false));
     }
 
-    void made(long nanos, DirectoryMove move) {
+    void committed(long nanos, DirectoryMove move) {
         moves.put(nanos, Move.of(move, true));
     }
 
@@ -103,8 +103,8 @@ public final class PendingRenames {
     OptionalLong nanosOf(EntryPath path) {
         long latest = 0;
         for (Map.Entry<Long, Move> each : moves.entrySet()) {
-            if (!each.getValue().concerns(path)) continue;
-            if (!each.getValue().isMade) return OptionalLong.empty();
+            if (!each.getValue().affects(path)) continue;
+            if (!each.getValue().isCommitted) return OptionalLong.empty();
             latest = Math.max(latest, each.getKey());
         }
         return OptionalLong.of(latest);

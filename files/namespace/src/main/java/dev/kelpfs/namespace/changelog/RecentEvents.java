@@ -29,8 +29,8 @@ final class RecentEvents {
     }
 
     /** Adds events that have been written to the store, in timestamp order. */
-    synchronized void add(List<SubscribeMetadataResponse> made) {
-        for (SubscribeMetadataResponse event : made) {
+    synchronized void add(List<SubscribeMetadataResponse> committed) {
+        for (SubscribeMetadataResponse event : committed) {
             events.addLast(event);
             bytes += event.getSerializedSize();
         }
@@ -42,7 +42,7 @@ final class RecentEvents {
     }
 
     /** Clears the cache because it is unknown which events up to this time reached the store. */
-    synchronized void forget(long untilNanos) {
+    synchronized void invalidate(long untilNanos) {
         events.clear();
         bytes = 0;
         afterNanos = untilNanos;

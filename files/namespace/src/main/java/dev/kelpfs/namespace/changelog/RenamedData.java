@@ -71,19 +71,19 @@ public final class RenamedData {
     void add(StoreTransaction transaction, List<StoreChange> changes) throws IOException {
         Map<ByteString, Set<String>> moved = new LinkedHashMap<>();
         for (FileChunk chunk : transaction.renamedChunks) add(key(chunk), transaction.renamedPaths, moved);
-        Map<ByteString, String> left = new HashMap<>();
+        Map<ByteString, String> oldPaths = new HashMap<>();
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification change = event.getEventNotification();
             String old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName()).toString();
             // An entry replaced in place either keeps its data or drops it.
             if (transaction.events.size() == 1 && old.equals(newPath(change))) continue;
-            for (FileChunk chunk : change.getOldEntry().getChunksList()) left.put(key(chunk), old);
+            for (FileChunk chunk : change.getOldEntry().getChunksList()) oldPaths.put(key(chunk), old);
         }
-        if (!left.isEmpty()) {
+        if (!oldPaths.isEmpty()) {
             for (SubscribeMetadataResponse.Builder event : transaction.events) {
                 EventNotification change = event.getEventNotification();
                 for (FileChunk chunk : change.getNewEntry().getChunksList()) {
-                    String old = left.get(key(chunk));
+                    String old = oldPaths.get(key(chunk));
                     if (old != null && !old.equals(newPath(change))) add(key(chunk), List.of(old, newPath(change)), moved);
                 }
             }

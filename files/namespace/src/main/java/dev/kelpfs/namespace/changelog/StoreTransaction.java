@@ -154,14 +154,14 @@ public final class StoreTransaction {
     /** Assigns a path's change the version it has on another filer, instead of a new one. */
     public void replicate(EntryPath path, EntryVersion version) {
         replicated = Optional.of(new Replicated(path, version));
-        winOver(version);
+        supersede(version);
     }
 
     /**
      * Orders this transaction's changes after the given version, even if the clock of the filer that assigned it is
      * ahead.
      */
-    public void winOver(EntryVersion version) {
+    public void supersede(EntryVersion version) {
         afterNanos = version.nanos();
     }
 

@@ -18,9 +18,9 @@ import java.util.Optional;
  */
 public final class FileLocks {
     private static final int WRITE = 2;
-    private static final Duration SILENCE = Duration.ofSeconds(15);
-    private static final Duration AFTER_START = Duration.ofSeconds(10);
-    private static final int MAX_LOCKS_OF_FILE = 100_000;
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
+    private static final int MAX_LOCKS_PER_FILE = 100_000;
 
     private final Ticker ticker;
     private final long startNanos;
@@ -44,16 +44,16 @@ public final class FileLocks {
         record Conflict(PosixLockRange with) implements Result {}
 
         /** Undecided while locks are being reclaimed; the client must retry. */
-        record Later() implements Result {}
+        record RetryLater() implements Result {}
     }
 
     /** Tries to acquire a lock without blocking. Replaces the owner's existing locks on that range. */
     public synchronized Result lock(String file, PosixLockRange wanted) {
-        if (ticker.since(startNanos).compareTo(AFTER_START) < 0) return new Result.Later();
+        if (ticker.since(startNanos).compareTo(GRACE_PERIOD) < 0) return new Result.RetryLater();
         Optional<PosixLockRange> conflict = conflict(file, wanted);
         if (conflict.isPresent()) return new Result.Conflict(conflict.get());
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
-        if (locks.size() >= MAX_LOCKS_OF_FILE) return new Result.Later();
+        if (locks.size() >= MAX_LOCKS_PER_FILE) return new Result.RetryLater();
         put(locks, wanted);
         return new Result.Granted();
     }
@@ -62,21 +62,21 @@ public final class FileLocks {
     public synchronized void unlock(String file, PosixLockRange range) {
         List<PosixLockRange> locks = files.get(file);
         if (locks == null) return;
-        cut(locks, range);
+        removeRange(locks, range);
         if (locks.isEmpty()) files.remove(file);
     }
 
     /** Finds a conflicting lock held by another owner. */
     public synchronized Optional<PosixLockRange> conflict(String file, PosixLockRange wanted) {
-        dropSilentSessions();
-        return files.getOrDefault(file, List.of()).stream().filter(lock -> excludes(lock, wanted)).findFirst();
+        expireSessions();
+        return files.getOrDefault(file, List.of()).stream().filter(lock -> conflicts(lock, wanted)).findFirst();
     }
 
     /** Releases all of an owner's locks on a file that are of the same kind as the given one. */
     public synchronized void release(String file, PosixLockRange owner) {
         List<PosixLockRange> locks = files.get(file);
         if (locks == null) return;
-        locks.removeIf(lock -> isOfSameOwner(lock, owner));
+        locks.removeIf(lock -> hasSameOwner(lock, owner));
         if (locks.isEmpty()) files.remove(file);
     }
 
@@ -84,7 +84,7 @@ public final class FileLocks {
     public synchronized void keepAlive(long session) {
         sessions.put(session, ticker.nanos());
         // Expire sessions here too, or they would accumulate when there are no lock requests.
-        dropSilentSessions();
+        expireSessions();
     }
 
     /** Restores a session's locks on a file, ignoring any that conflict. */
@@ -93,20 +93,20 @@ public final class FileLocks {
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         locks.removeIf(lock -> lock.getSid() == session);
         for (PosixLockRange lock : held) {
-            if (locks.size() < MAX_LOCKS_OF_FILE && locks.stream().noneMatch(existing -> excludes(existing, lock))) put(locks, lock);
+            if (locks.size() < MAX_LOCKS_PER_FILE && locks.stream().noneMatch(existing -> conflicts(existing, lock))) put(locks, lock);
         }
         if (locks.isEmpty()) files.remove(file);
     }
 
     @GuardedBy("this")
-    private void dropSilentSessions() {
+    private void expireSessions() {
         for (Iterator<Map.Entry<Long, Long>> each = sessions.entrySet().iterator(); each.hasNext(); ) {
             Map.Entry<Long, Long> session = each.next();
-            if (ticker.since(session.getValue()).compareTo(SILENCE) < 0) continue;
+            if (ticker.since(session.getValue()).compareTo(SESSION_TIMEOUT) < 0) continue;
             each.remove();
-            long silent = session.getKey();
+            long expiredId = session.getKey();
             files.values().removeIf(locks -> {
-                locks.removeIf(lock -> lock.getSid() == silent);
+                locks.removeIf(lock -> lock.getSid() == expiredId);
                 return locks.isEmpty();
             });
         }
@@ -114,24 +114,24 @@ public final class FileLocks {
 
     /** Adds a lock, merging it with the owner's adjacent locks of the same type. */
     private static void put(List<PosixLockRange> locks, PosixLockRange wanted) {
-        cut(locks, wanted);
-        PosixLockRange whole = wanted;
+        removeRange(locks, wanted);
+        PosixLockRange merged = wanted;
         for (Iterator<PosixLockRange> each = locks.iterator(); each.hasNext(); ) {
             PosixLockRange lock = each.next();
-            if (!isOfSameOwner(lock, whole) || lock.getType() != whole.getType()) continue;
-            if (lock.getEnd() + 1 == whole.getStart() && lock.getEnd() != -1) whole = whole.toBuilder().setStart(lock.getStart()).build();
-            else if (whole.getEnd() + 1 == lock.getStart() && whole.getEnd() != -1) whole = whole.toBuilder().setEnd(lock.getEnd()).build();
+            if (!hasSameOwner(lock, merged) || lock.getType() != merged.getType()) continue;
+            if (lock.getEnd() + 1 == merged.getStart() && lock.getEnd() != -1) merged = merged.toBuilder().setStart(lock.getStart()).build();
+            else if (merged.getEnd() + 1 == lock.getStart() && merged.getEnd() != -1) merged = merged.toBuilder().setEnd(lock.getEnd()).build();
             else continue;
             each.remove();
         }
-        locks.add(whole);
+        locks.add(merged);
     }
 
     /** Removes a range from its owner's locks. */
-    private static void cut(List<PosixLockRange> locks, PosixLockRange range) {
+    private static void removeRange(List<PosixLockRange> locks, PosixLockRange range) {
         List<PosixLockRange> rest = new ArrayList<>();
         locks.removeIf(lock -> {
-            if (!isOfSameOwner(lock, range) || !overlap(lock, range)) return false;
+            if (!hasSameOwner(lock, range) || !overlap(lock, range)) return false;
             if (Long.compareUnsigned(lock.getStart(), range.getStart()) < 0) {
                 rest.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
             }
@@ -141,12 +141,12 @@ public final class FileLocks {
         locks.addAll(rest);
     }
 
-    private static boolean excludes(PosixLockRange lock, PosixLockRange other) {
-        return lock.getIsFlock() == other.getIsFlock() && !isOfSameOwner(lock, other) && overlap(lock, other)
+    private static boolean conflicts(PosixLockRange lock, PosixLockRange other) {
+        return lock.getIsFlock() == other.getIsFlock() && !hasSameOwner(lock, other) && overlap(lock, other)
                 && (lock.getType() == WRITE || other.getType() == WRITE);
     }
 
-    private static boolean isOfSameOwner(PosixLockRange lock, PosixLockRange other) {
+    private static boolean hasSameOwner(PosixLockRange lock, PosixLockRange other) {
         return lock.getIsFlock() == other.getIsFlock() && lock.getSid() == other.getSid() && lock.getOwner() == other.getOwner();
     }
 

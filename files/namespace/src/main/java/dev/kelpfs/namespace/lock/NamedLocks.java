@@ -30,7 +30,7 @@ public final class NamedLocks {
     private static final ByteString GENERATION_KEY = ByteString.copyFromUtf8("kelp.lock-generation");
     private static final Duration MAX_LEASE = Duration.ofHours(24);
     /** Number of grants between sweeps of expired locks. */
-    private static final int GRANTS_BETWEEN_SWEEPS = 1000;
+    private static final int GRANTS_PER_SWEEP = 1000;
     private static final Comparator<Lock> AGE = Comparator.comparingLong(Lock::getGeneration).thenComparingLong(Lock::getSeq);
 
     private final EntryStore store;
@@ -54,11 +54,11 @@ public final class NamedLocks {
     }
 
     /** Thrown when a lock request is rejected. Carries the lock's current owner, if any. */
-    public static final class RefusedException extends Exception {
+    public static final class LockRejectedException extends Exception {
         private static final long serialVersionUID = 1;
         private final String owner;
 
-        RefusedException(String reason, String owner) {
+        LockRejectedException(String reason, String owner) {
             super(reason, null, false, false);
             this.owner = owner;
         }
@@ -74,11 +74,11 @@ public final class NamedLocks {
      * @param token the token from the last grant, or empty to acquire the lock
      * @return the grant, with its new token
      */
-    public synchronized Lock lock(String name, Duration time, String owner, String token) throws RefusedException, IOException {
+    public synchronized Lock lock(String name, Duration time, String owner, String token) throws LockRejectedException, IOException {
         Optional<Lock> held = find(name);
-        if (held.isEmpty() && !token.isEmpty()) throw new RefusedException("lock: non-empty token on a new lock", "");
+        if (held.isEmpty() && !token.isEmpty()) throw new LockRejectedException("lock: non-empty token on a new lock", "");
         if (held.isPresent() && token.isEmpty()) {
-            throw new RefusedException("lock already owned by " + held.get().getOwner(), held.get().getOwner());
+            throw new LockRejectedException("lock already owned by " + held.get().getOwner(), held.get().getOwner());
         }
         if (held.isPresent()) requireToken(held.get(), token, "lock: token mismatch");
         long nanos = Math.clamp(time.toNanos(), EpochNanos.PER_SECOND, MAX_LEASE.toNanos());
@@ -97,7 +97,7 @@ public final class NamedLocks {
         StoreTransaction change = log.begin();
         long highest = generation;
         for (Lock grant : grants) {
-            if (++stored % GRANTS_BETWEEN_SWEEPS == 0) sweep(change);
+            if (++stored % GRANTS_PER_SWEEP == 0) sweep(change);
             change.putValue(key(grant.getName()), grant.toByteString());
             highest = Math.max(highest, grant.getGeneration());
         }
@@ -133,8 +133,8 @@ public final class NamedLocks {
     }
 
     /** Releases a lock. */
-    public synchronized void unlock(String name, String token) throws RefusedException, IOException {
-        Lock held = find(name).orElseThrow(() -> new RefusedException("lock not found", ""));
+    public synchronized void unlock(String name, String token) throws LockRejectedException, IOException {
+        Lock held = find(name).orElseThrow(() -> new LockRejectedException("lock not found", ""));
         requireToken(held, token, "unlock: token mismatch");
         remove(name);
     }
@@ -173,8 +173,8 @@ public final class NamedLocks {
         });
     }
 
-    private static void requireToken(Lock held, String token, String refusal) throws RefusedException {
-        if (!held.getRenewToken().equals(token)) throw new RefusedException(refusal, held.getOwner());
+    private static void requireToken(Lock held, String token, String message) throws LockRejectedException {
+        if (!held.getRenewToken().equals(token)) throw new LockRejectedException(message, held.getOwner());
     }
 
     private static ByteString key(String name) {

@@ -2,7 +2,7 @@ package dev.kelpfs.namespace.rules;
 
 import static dev.kelpfs.namespace.rules.DefaultPlacement.first;
 
-import dev.kelpfs.chunks.WriteTerms.Place;
+import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryPath;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * @param buckets returns the bucket of a path
  * @param defaults the placement used when no rule applies
  */
-public record PathPlacement(Supplier<PathRules> rules, Function<EntryPath, Optional<String>> buckets, DefaultPlacement usual) {
+public record PathPlacement(Supplier<PathRules> rules, Function<EntryPath, Optional<String>> buckets, DefaultPlacement defaults) {
     /** Returns the merged rule for a path. */
     public PathConf rule(EntryPath path) {
         return rules.get().at(path);
@@ -41,12 +41,12 @@ public record PathPlacement(Supplier<PathRules> rules, Function<EntryPath, Optio
     public Placement of(EntryPath path, Ttl ttl, Place wanted) {
         PathConf rule = rule(path);
         return Placement.DEFAULT
-                .inCollection(usual.collection(wanted.collection(), rule, buckets.apply(path)))
-                .replicated(first(wanted.replication(), rule.getReplication(), usual.replication()))
+                .inCollection(defaults.collection(wanted.collection(), rule, buckets.apply(path)))
+                .replicated(first(wanted.replication(), rule.getReplication(), defaults.replication()))
                 .withTtl(ttl)
-                .onDisk(first(wanted.diskType(), rule.getDiskType(), usual.diskType()))
-                .inDataCenter(first(wanted.dataCenter(), rule.getDataCenter(), usual.dataCenter()))
-                .inRack(first(wanted.rack(), rule.getRack(), usual.rack()))
+                .onDisk(first(wanted.diskType(), rule.getDiskType(), defaults.diskType()))
+                .inDataCenter(first(wanted.dataCenter(), rule.getDataCenter(), defaults.dataCenter()))
+                .inRack(first(wanted.rack(), rule.getRack(), defaults.rack()))
                 .onNode(first(wanted.dataNode(), rule.getDataNode()))
                 .growingBy(rule.getVolumeGrowthCount());
     }

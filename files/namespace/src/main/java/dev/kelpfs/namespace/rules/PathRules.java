@@ -21,7 +21,7 @@ public final class PathRules {
     public static final PathRules NONE = new PathRules(List.of(), true);
 
     private final List<PathConf> shortestFirst;
-    private final boolean isKnown;
+    private final boolean isLoaded;
 
     /**
      * Returns rules that make everything read-only, for use when the rules file cannot be read or parsed, since its
@@ -31,8 +31,8 @@ public final class PathRules {
         return new PathRules(List.of(PathConf.newBuilder().setLocationPrefix("/").setReadOnly(true).build()), false);
     }
 
-    private PathRules(List<PathConf> rules, boolean isKnown) {
-        this.isKnown = isKnown;
+    private PathRules(List<PathConf> rules, boolean isLoaded) {
+        this.isLoaded = isLoaded;
         this.shortestFirst = rules.stream().sorted(Comparator.comparingInt((PathConf rule) -> rule.getLocationPrefix().length())).toList();
     }
 
@@ -59,8 +59,8 @@ public final class PathRules {
      *
      * @param rule the path's rule
      */
-    public String whatIsReadOnly(PathConf rule) {
-        return isKnown ? rule.getLocationPrefix()
+    public String describeReadOnly(PathConf rule) {
+        return isLoaded ? rule.getLocationPrefix()
                 : "all paths, because the rules in " + FILE + " cannot be read; see the filer log for details";
     }
 
@@ -123,9 +123,9 @@ public final class PathRules {
 
     private static boolean isWriteOnce(PathConf rule, Entry entry, long nowSeconds) {
         long begin = entry.getWormEnforcedAtTsNs() / EpochNanos.PER_SECOND;
-        boolean isFresh = entry.getWormEnforcedAtTsNs() == modifiedNanos(entry) && nowSeconds < begin + rule.getWormGracePeriodSeconds();
+        boolean isInGracePeriod = entry.getWormEnforcedAtTsNs() == modifiedNanos(entry) && nowSeconds < begin + rule.getWormGracePeriodSeconds();
         long seconds = rule.getWormRetentionTimeSeconds();
-        return rule.getWorm() && !isFresh && (seconds == 0 || begin + seconds > nowSeconds);
+        return rule.getWorm() && !isInGracePeriod && (seconds == 0 || begin + seconds > nowSeconds);
     }
 
     /** Returns the file marked write-once from the given time, without a grace period. */
@@ -150,7 +150,7 @@ public final class PathRules {
      * Returns whether a rule may reject files that are moved below this path with their directory, so that each must be
      * checked.
      */
-    public boolean mayRefuseBelow(EntryPath path) {
+    public boolean mayRejectBelow(EntryPath path) {
         return isAnyBelow(path, rule -> rule.getWorm() || rule.getReadOnly());
     }
 

@@ -35,7 +35,7 @@ final class DirectoryIds {
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
-    private final Cache<Row, Long> remembered = Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
+    private final Cache<Row, Long> cache = Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
     private long nextId;
 
     DirectoryIds(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
@@ -59,16 +59,16 @@ final class DirectoryIds {
     /** Returns a directory's id from the cache only, or {@link #NONE} if it is not cached. */
     long findNow(EntryPath directory) throws RocksDBException {
         return walk(directory, row -> {
-            Long known = remembered.getIfPresent(row);
+            Long known = cache.getIfPresent(row);
             return known == null ? NONE : known;
         });
     }
 
     /** Removes the id of an empty directory. */
-    void forget(EntryPath directory) throws RocksDBException {
+    void remove(EntryPath directory) throws RocksDBException {
         Row row = new Row(find(directory.parent()), directory.name());
         db.delete(family, row.key());
-        remembered.asMap().remove(row);
+        cache.asMap().remove(row);
     }
 
     /** Starts collecting the changes for one batch. */
@@ -93,12 +93,12 @@ final class DirectoryIds {
     }
 
     private long find(Row row) throws RocksDBException {
-        Long known = remembered.getIfPresent(row);
+        Long known = cache.getIfPresent(row);
         if (known != null) return known;
         // Load under the cache key's lock, so that a concurrent change, which invalidates the key after its write,
         // cannot leave a stale id in the cache.
         RocksDBException[] failure = new RocksDBException[1];
-        Long loaded = remembered.asMap().computeIfAbsent(row, missing -> {
+        Long loaded = cache.asMap().computeIfAbsent(row, missing -> {
             try {
                 byte @Nullable [] id = db.get(family, row.key());
                 return id == null ? null : ByteBuffer.wrap(id).getLong();
@@ -125,10 +125,10 @@ final class DirectoryIds {
         }
 
         /** Returns the directory's id, allocating one if necessary. */
-        long make(EntryPath directory) throws RocksDBException {
+        long findOrCreate(EntryPath directory) throws RocksDBException {
             return walk(directory, row -> {
                 long id = find(row);
-                return id == NONE ? put(row, takeId()) : id;
+                return id == NONE ? put(row, allocateId()) : id;
             });
         }
 
@@ -139,14 +139,14 @@ final class DirectoryIds {
             if (id == NONE) return;
             batch.delete(family, key(old.parent, old.name));
             changed.put(old, NONE);
-            put(new Row(make(to.parent()), to.name()), id);
+            put(new Row(findOrCreate(to.parent()), to.name()), id);
         }
 
         /** Must be called after the batch is written. */
         void written() {
             changed.forEach((row, id) -> {
-                if (id == NONE) remembered.asMap().remove(row);
-                else remembered.asMap().put(row, id);
+                if (id == NONE) cache.asMap().remove(row);
+                else cache.asMap().put(row, id);
             });
         }
 
@@ -161,7 +161,7 @@ final class DirectoryIds {
             return id;
         }
 
-        private long takeId() throws RocksDBException {
+        private long allocateId() throws RocksDBException {
             long id = nextId++;
             batch.put(family, NEXT_ID, ByteBuffer.allocate(Long.BYTES).putLong(nextId).array());
             return id;

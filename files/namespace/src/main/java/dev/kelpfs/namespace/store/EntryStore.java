@@ -46,7 +46,7 @@ public interface EntryStore extends EntryReader, AutoCloseable {
      * @throws IOException if the store cannot list this directory or a descendant, so that it cannot be deleted with
      *     its contents
      */
-    default void requireLists(EntryPath directory) throws IOException {}
+    default void requireListableTree(EntryPath directory) throws IOException {}
 
     /** Returns how long events are retained for subscribers. */
     default Duration eventRetention() {
@@ -68,7 +68,7 @@ public interface EntryStore extends EntryReader, AutoCloseable {
      * Returns whether {@link #sync} may run concurrently with {@link #apply}, so that changes need not wait for the
      * disk.
      */
-    default boolean syncsBesideChanges() {
+    default boolean supportsConcurrentSync() {
         return false;
     }
 

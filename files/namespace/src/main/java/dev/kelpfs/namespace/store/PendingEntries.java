@@ -35,7 +35,7 @@ public final class PendingEntries implements EntryReader {
      * @param entry the new entry at the path, or empty if it is removed
      */
     public void set(EntryPath path, Optional<Entry> entry) {
-        directories.computeIfAbsent(path.parent(), same -> new TreeMap<>(NameOrder.BY_BYTES)).put(path.name(), entry);
+        directories.computeIfAbsent(path.parent(), unused -> new TreeMap<>(NameOrder.BY_BYTES)).put(path.name(), entry);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class PendingEntries implements EntryReader {
         private final String prefix;
         private final Predicate<Entry> visitor;
         private Optional<Map.Entry<String, Optional<Entry>>> next = Optional.empty();
-        private boolean goesOn = true;
+        private boolean shouldContinue = true;
 
         Merge(Iterator<Map.Entry<String, Optional<Entry>>> changed, String prefix, Predicate<Entry> visitor) {
             this.changed = changed;
@@ -101,8 +101,8 @@ public final class PendingEntries implements EntryReader {
         @Override
         public boolean test(Entry stored) {
             boolean isReplaced = upTo(Optional.of(stored.getName()));
-            if (goesOn && !isReplaced) goesOn = visitor.test(stored);
-            return goesOn;
+            if (shouldContinue && !isReplaced) shouldContinue = visitor.test(stored);
+            return shouldContinue;
         }
 
         /**
@@ -112,12 +112,12 @@ public final class PendingEntries implements EntryReader {
          */
         boolean upTo(Optional<String> name) {
             boolean isReplaced = false;
-            while (goesOn && next.isPresent()) {
+            while (shouldContinue && next.isPresent()) {
                 int order = name.isEmpty() ? -1 : NameOrder.BY_BYTES.compare(next.get().getKey(), name.get());
                 if (order > 0) return isReplaced;
                 isReplaced = order == 0;
                 Optional<Entry> entry = next.get().getValue();
-                if (entry.isPresent()) goesOn = visitor.test(entry.get());
+                if (entry.isPresent()) shouldContinue = visitor.test(entry.get());
                 advance();
             }
             return isReplaced;

@@ -30,8 +30,8 @@ final class RocksDbFiles implements AutoCloseable {
     private static final long CACHE_BYTES = 64L << 20;
     /** Total write buffer size across all column families. */
     private static final long WRITE_BUFFER_BYTES = 64L << 20;
-    private static final long LOG_BYTES = 256L << 20;
-    private static final int OPEN_FILES = 512;
+    private static final long MAX_WAL_BYTES = 256L << 20;
+    private static final int MAX_OPEN_FILES = 512;
     private static final double FILTER_BITS_PER_KEY = 10;
     /** Size of the memtable filter as a fraction of a write buffer. */
     private static final double MEMORY_FILTER_SHARE = 0.02;
@@ -74,8 +74,8 @@ final class RocksDbFiles implements AutoCloseable {
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setDbWriteBufferSize(WRITE_BUFFER_BYTES)
-                .setMaxTotalWalSize(LOG_BYTES)
-                .setMaxOpenFiles(OPEN_FILES)
+                .setMaxTotalWalSize(MAX_WAL_BYTES)
+                .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setKeepLogFileNum(2);
         List<AutoCloseable> settings = List.of(options, family, filter, cache);
@@ -105,8 +105,8 @@ final class RocksDbFiles implements AutoCloseable {
         if (directory.toFile().isDirectory()) {
             try {
                 NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
-            } catch (IOException | UnsatisfiedLinkError notThere) {
-                LOG.warn("cannot load the RocksDB library from {}; falling back to the temporary directory: {}", directory, notThere.getMessage());
+            } catch (IOException | UnsatisfiedLinkError loadFailure) {
+                LOG.warn("cannot load the RocksDB library from {}; falling back to the temporary directory: {}", directory, loadFailure.getMessage());
             }
         }
         try {

@@ -78,7 +78,7 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
-        return using(() -> {
+        return whileOpen(() -> {
             long stamp = moves.tryOptimisticRead();
             if (stamp != 0) {
                 Optional<Entry> found = get(path);
@@ -95,7 +95,7 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public Optional<Entry> findNow(EntryPath path) throws IOException {
-        return using(() -> {
+        return whileOpen(() -> {
             long stamp = moves.tryOptimisticRead();
             long parent = ids.findNow(path.parent());
             if (stamp == 0 || parent == DirectoryIds.NONE) return Optional.empty();
@@ -121,7 +121,7 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-        using(() -> {
+        whileOpen(() -> {
             try (Rows rows = open(directory, names)) {
                 for (RocksIterator row = rows.iterator; row.isValid(); row.next()) {
                     byte[] key = row.key();
@@ -136,12 +136,12 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public Optional<ByteString> value(ByteString key) throws IOException {
-        return using(() -> Optional.ofNullable(files.db.get(files.values, key.toByteArray())).map(UnsafeByteOperations::unsafeWrap));
+        return whileOpen(() -> Optional.ofNullable(files.db.get(files.values, key.toByteArray())).map(UnsafeByteOperations::unsafeWrap));
     }
 
     @Override
     public void read(Journal journal, long after, Predicate<JournalRecord> visitor) throws IOException {
-        using(() -> {
+        whileOpen(() -> {
             try (RocksIterator row = files.db.newIterator(files.journal(journal))) {
                 for (row.seek(number(after + 1)); row.isValid(); row.next()) {
                     long number = ByteBuffer.wrap(row.key()).getLong();
@@ -155,7 +155,7 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public long lastNumber(Journal journal) throws IOException {
-        return using(() -> {
+        return whileOpen(() -> {
             try (RocksIterator row = files.db.newIterator(files.journal(journal))) {
                 row.seekToLast();
                 row.status();
@@ -166,7 +166,7 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public void apply(List<StoreChange> changes) throws IOException {
-        using(() -> {
+        whileOpen(() -> {
             write(changes);
             return true;
         });
@@ -195,7 +195,7 @@ public final class RocksDbStore implements EntryStore {
                 cache.endWrite(rows);
                 if (moving) moves.unlockWrite(stamp);
             }
-            for (EntryPath path : deleted) forgetIfEmpty(path);
+            for (EntryPath path : deleted) removeIdIfEmpty(path);
         }
     }
 
@@ -208,7 +208,7 @@ public final class RocksDbStore implements EntryStore {
             throws RocksDBException {
         switch (change) {
             case StoreChange.Put(EntryPath path, Entry entry) -> {
-                Row row = new Row(directories.make(path.parent()), path.name());
+                Row row = new Row(directories.findOrCreate(path.parent()), path.name());
                 rows.put(row, EntryCodec.asRead(path.name(), entry));
                 batch.put(files.entries, row.key(), EntryCodec.encode(entry));
             }
@@ -220,7 +220,7 @@ public final class RocksDbStore implements EntryStore {
             }
             case StoreChange.Move(EntryPath from, EntryPath to) -> {
                 Row old = new Row(directories.find(from.parent()), from.name());
-                Row now = new Row(directories.make(to.parent()), to.name());
+                Row now = new Row(directories.findOrCreate(to.parent()), to.name());
                 rows.put(old, EntryCache.UNKNOWN);
                 rows.put(now, EntryCache.UNKNOWN);
                 byte @Nullable [] stored = files.db.get(files.entries, old.key());
@@ -242,9 +242,9 @@ public final class RocksDbStore implements EntryStore {
     }
 
     /** Removes an empty directory's id in a separate write. An unused id left by a crash is harmless. */
-    private void forgetIfEmpty(EntryPath path) throws RocksDBException {
+    private void removeIdIfEmpty(EntryPath path) throws RocksDBException {
         long id = ids.find(path);
-        if (id != DirectoryIds.NONE && isEmpty(files.entries, id) && isEmpty(files.directories, id)) ids.forget(path);
+        if (id != DirectoryIds.NONE && isEmpty(files.entries, id) && isEmpty(files.directories, id)) ids.remove(path);
     }
 
     private boolean isEmpty(ColumnFamilyHandle family, long directory) throws RocksDBException {
@@ -256,14 +256,14 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public void sync() throws IOException {
-        using(() -> {
+        whileOpen(() -> {
             files.db.flushWal(true);
             return true;
         });
     }
 
     @Override
-    public boolean syncsBesideChanges() {
+    public boolean supportsConcurrentSync() {
         return true;
     }
 
@@ -330,7 +330,7 @@ public final class RocksDbStore implements EntryStore {
     }
 
     /** Keeps the store open while the call runs. */
-    private <T> T using(Call<T> call) throws IOException {
+    private <T> T whileOpen(Call<T> call) throws IOException {
         calls.increment();
         try {
             if (closed) throw new IOException("filer store in " + files.directory + " is closed");

@@ -19,33 +19,33 @@ public final class Subscribers {
     private record Key(boolean isLocal, int clientId) {}
 
     /** The registration of one stream. */
-    public final class Place implements AutoCloseable {
+    public final class Registration implements AutoCloseable {
         private final Key key;
         private final int epoch;
         private final MetadataSubscriber subscriber;
-        private volatile boolean isTaken;
+        private volatile boolean isReplaced;
 
-        private Place(Key key, int epoch, MetadataSubscriber subscriber) {
+        private Registration(Key key, int epoch, MetadataSubscriber subscriber) {
             this.key = key;
             this.epoch = epoch;
             this.subscriber = subscriber;
         }
 
         /** Returns whether a newer stream from the same subscriber has replaced this one. */
-        public boolean isTaken() {
-            return isTaken;
+        public boolean isReplaced() {
+            return isReplaced;
         }
 
         @Override
         public void close() {
-            synchronized (places) {
-                places.remove(key, this);
+            synchronized (registrations) {
+                registrations.remove(key, this);
             }
         }
     }
 
     @GuardedBy("itself")
-    private final Map<Key, Place> places = new HashMap<>();
+    private final Map<Key, Registration> registrations = new HashMap<>();
 
     /**
      * Registers a stream.
@@ -53,22 +53,22 @@ public final class Subscribers {
      * @param address the subscriber's address
      * @return empty if the subscriber already has a stream with the same or a higher epoch
      */
-    public Optional<Place> enter(SubscribeMetadataRequest request, boolean isLocal, String address, String filer, long nowNanos) {
+    public Optional<Registration> register(SubscribeMetadataRequest request, boolean isLocal, String address, String filer, long nowNanos) {
         Key key = new Key(isLocal, request.getClientId());
         String name = request.getClientName();
-        Place place = new Place(key, request.getClientEpoch(), MetadataSubscriber.newBuilder()
+        Registration registration = new Registration(key, request.getClientEpoch(), MetadataSubscriber.newBuilder()
                 .setClientName(name).setClientType(type(name)).setAddress(address).setPathPrefix(request.getPathPrefix())
                 .setClientId(request.getClientId()).setClientEpoch(request.getClientEpoch())
                 .setConnectedAtNs(nowNanos).setFilerAddress(filer)
                 .build());
-        if (request.getClientId() == 0) return Optional.of(place);
-        synchronized (places) {
-            Place before = places.get(key);
-            if (before != null && before.epoch >= place.epoch) return Optional.empty();
-            if (before != null) before.isTaken = true;
-            places.put(key, place);
+        if (request.getClientId() == 0) return Optional.of(registration);
+        synchronized (registrations) {
+            Registration before = registrations.get(key);
+            if (before != null && before.epoch >= registration.epoch) return Optional.empty();
+            if (before != null) before.isReplaced = true;
+            registrations.put(key, registration);
         }
-        return Optional.of(place);
+        return Optional.of(registration);
     }
 
     /**
@@ -77,8 +77,8 @@ public final class Subscribers {
      * @param types the client types to include; empty for all
      */
     public List<MetadataSubscriber> all(Collection<String> types) {
-        synchronized (places) {
-            return places.values().stream().map(place -> place.subscriber)
+        synchronized (registrations) {
+            return registrations.values().stream().map(registration -> registration.subscriber)
                     .filter(subscriber -> types.isEmpty() || types.contains(subscriber.getClientType()))
                     .sorted(Comparator.comparing(MetadataSubscriber::getClientName).thenComparingInt(MetadataSubscriber::getClientId))
                     .toList();

@@ -24,20 +24,20 @@ public final class Subscription {
     }
 
 
-    private static final int EVENTS_IN_PAGE = 256;
+    private static final int EVENTS_PER_PAGE = 256;
     private static final int PAGE_BYTES = 2 << 20;
     /**
      * After this many skipped events, the subscriber is sent the current position so that it does not resume before
      * them.
      */
-    private static final int UNWANTED_BEFORE_MARK = 1000;
-    private static final Duration WAIT = Duration.ofSeconds(1);
+    private static final int MAX_SKIPPED_EVENTS = 1000;
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
     /**
      * Delay between polls while all events are the subscriber's own, so that a busy writer is not woken by each of its
      * changes.
      */
-    private static final Duration BETWEEN_OWN = Duration.ofMillis(3);
-    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+    private static final Duration OWN_EVENTS_POLL_INTERVAL = Duration.ofMillis(3);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
     private static final long OLD_NANOS = Duration.ofMinutes(2).toNanos();
 
     private final ChangeLog log;
@@ -46,10 +46,10 @@ public final class Subscription {
     private final EventFilter filter;
     private final Sender sender;
     private long position;
-    private int unwanted;
-    private boolean isPageUnwanted;
+    private int skipped;
+    private boolean isPageSkipped;
     /** When the last message was sent to the subscriber. */
-    private long heardNanos;
+    private long lastSentNanos;
 
     public Subscription(ChangeLog log, Ticker ticker, SubscribeMetadataRequest request, Sender sender) {
         this.log = log;
@@ -71,17 +71,17 @@ public final class Subscription {
             throw new LogTruncatedException("the events after " + position + " are not all there any more; the filer has those after "
                     + log.droppedUntilNanos() + ". Compare or copy everything, and follow from then on");
         }
-        heardNanos = ticker.nanos() - HEARTBEAT.toNanos();
+        lastSentNanos = ticker.nanos() - HEARTBEAT_INTERVAL.toNanos();
         while (!isOver.getAsBoolean()) {
             // Check before reading, so that no event before the end is missed.
             boolean isEndPast = request.getUntilNs() != 0 && isPast(request.getUntilNs());
             boolean hasRead = sendPage();
             if (!hasRead && isEndPast) return;
             // Send heartbeats even while all events are being filtered out.
-            if (request.getClientSupportsIdleHeartbeat() && ticker.nanos() - heardNanos >= HEARTBEAT.toNanos()) {
+            if (request.getClientSupportsIdleHeartbeat() && ticker.nanos() - lastSentNanos >= HEARTBEAT_INTERVAL.toNanos()) {
                 long passed = hasRead ? position : log.settledNanos();
                 sender.send(SubscribeMetadataResponse.newBuilder().setTsNs(passed).build());
-                heardNanos = ticker.nanos();
+                lastSentNanos = ticker.nanos();
             }
             await(hasRead);
         }
@@ -99,8 +99,8 @@ public final class Subscription {
      */
     private void await(boolean hasRead) throws IOException {
         try {
-            if (!hasRead) log.awaitAfter(position, WAIT);
-            else if (isPageUnwanted && request.getSignature() != 0) ticker.sleep(BETWEEN_OWN);
+            if (!hasRead) log.awaitAfter(position, POLL_TIMEOUT);
+            else if (isPageSkipped && request.getSignature() != 0) ticker.sleep(OWN_EVENTS_POLL_INTERVAL);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("filer is shutting down");
@@ -123,17 +123,17 @@ public final class Subscription {
                 page.add(event);
                 bytes[0] += event.getSerializedSize();
             } else {
-                unwanted++;
+                skipped++;
             }
-            return page.size() < EVENTS_IN_PAGE && bytes[0] < PAGE_BYTES && unwanted < UNWANTED_BEFORE_MARK;
+            return page.size() < EVENTS_PER_PAGE && bytes[0] < PAGE_BYTES && skipped < MAX_SKIPPED_EVENTS;
         });
-        isPageUnwanted = page.isEmpty();
+        isPageSkipped = page.isEmpty();
         if (!page.isEmpty()) {
             send(page);
-            heardNanos = ticker.nanos();
+            lastSentNanos = ticker.nanos();
         }
-        if (unwanted >= UNWANTED_BEFORE_MARK) {
-            unwanted = 0;
+        if (skipped >= MAX_SKIPPED_EVENTS) {
+            skipped = 0;
             sender.send(SubscribeMetadataResponse.newBuilder()
                     .setEventNotification(EventNotification.getDefaultInstance()).setTsNs(position).build());
         }

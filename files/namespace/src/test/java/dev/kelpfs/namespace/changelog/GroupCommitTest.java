@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
     /** Rejects one name, as some databases do, and blocks the first writer until the others are queued as one group. */
-    private static final class RefusingStore extends MemoryStore {
+    private static final class RejectingStore extends MemoryStore {
         final CountDownLatch othersWait = new CountDownLatch(1);
 
         @Override
@@ -42,27 +42,27 @@ class GroupCommitTest {
     }
 
     @Test
-    void aChangeThatTheStoreRefusesFailsAlone() throws Exception {
-        RefusingStore store = new RefusingStore();
+    void rejectedChangeDoesNotFailItsGroup() throws Exception {
+        RejectingStore store = new RejectingStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         Map<String, String> outcomes = new ConcurrentHashMap<>();
         List<Thread> writers = new ArrayList<>();
         for (String name : List.of("first", "one", "refused", "two")) {
             Thread writer = Thread.ofPlatform().start(() -> outcomes.put(name, create(log, name)));
             writers.add(writer);
-            Await.until(name + " is waiting", Await.LONGEST, () -> writer.getState() == Thread.State.WAITING);
+            Await.until(name + " is waiting", Await.MAX_TIMEOUT, () -> writer.getState() == Thread.State.WAITING);
         }
         store.othersWait.countDown();
         for (Thread writer : writers) writer.join();
         assertThat(outcomes).isEqualTo(Map.of("first", "made", "one", "made", "refused", "name rejected", "two", "made"));
-        List<String> told = new ArrayList<>();
-        log.read(0, event -> told.add(event.getEventNotification().getNewEntry().getName()));
-        assertThat(told).containsExactly("first", "one", "two");
+        List<String> published = new ArrayList<>();
+        log.read(0, event -> published.add(event.getEventNotification().getNewEntry().getName()));
+        assertThat(published).containsExactly("first", "one", "two");
     }
 
     /** Otherwise subscribers that tail the in-memory buffer of recent events would miss the change. */
     @Test
-    void aChangeWhoseResponseWasLostIsReadLikeAllOthers() throws IOException {
+    void changeWithLostResponseIsStillReadable() throws IOException {
         ChangeLog log = ChangeLog.open(new MemoryStore() {
             @Override
             public void apply(List<StoreChange> changes) throws IOException {
@@ -90,7 +90,7 @@ class GroupCommitTest {
 
     /** The clock was set back, and the log no longer contains any later event. */
     @Test
-    void timesAreLaterThanThoseOfDroppedEvents() throws IOException {
+    void timestampsExceedThoseOfDroppedEvents() throws IOException {
         MemoryStore store = new MemoryStore();
         store.apply(List.of(new StoreChange.PutValue(
                 ByteString.copyFromUtf8("kelp.events-forgotten"), ByteString.copyFromUtf8("5000000000"))));
@@ -101,20 +101,20 @@ class GroupCommitTest {
 
     /** Each writer is woken either when its group is written or to write the next group. */
     @Test
-    void nobodyWaitsForever() throws Exception {
+    void noWriterWaitsForever() throws Exception {
         int writers = 32;
         int changes = 100;
         ChangeLog log = ChangeLog.open(new MemoryStore(), InstantSource.system(), new Random(1));
-        AtomicInteger made = new AtomicInteger();
+        AtomicInteger committed = new AtomicInteger();
         for (int writer = 0; writer < writers; writer++) {
             String name = "writer-" + writer + "-";
             Thread.ofVirtual().start(() -> {
                 for (int i = 0; i < changes; i++) {
-                    if (create(log, name + i).equals("made")) made.incrementAndGet();
+                    if (create(log, name + i).equals("made")) committed.incrementAndGet();
                 }
             });
         }
-        Await.until("all changes are committed", Await.LONGEST, () -> made.get() == writers * changes);
+        Await.until("all changes are committed", Await.MAX_TIMEOUT, () -> committed.get() == writers * changes);
         List<Long> times = new ArrayList<>();
         log.read(0, event -> times.add(event.getTsNs()));
         assertThat(times).hasSize(writers * changes).isSorted().doesNotHaveDuplicates();
@@ -122,7 +122,7 @@ class GroupCommitTest {
 
     private static String create(ChangeLog log, String name) {
         StoreTransaction change = log.begin();
-        change.create(EntryPath.parse("/" + name), Entry.newBuilder().setName(name).build(), Origin.HERE);
+        change.create(EntryPath.parse("/" + name), Entry.newBuilder().setName(name).build(), Origin.LOCAL);
         try {
             log.commit(change);
             return "made";

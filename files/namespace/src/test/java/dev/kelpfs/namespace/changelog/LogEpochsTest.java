@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class LogEpochsTest {
-    private static final int MORE_THAN_ARE_KEPT = 1002;
+    private static final int MORE_THAN_RETAINED = 1002;
 
     /** Generates the id of each start. */
     private final Random random = new Random(1);
@@ -20,14 +20,14 @@ class LogEpochsTest {
      * filer must be sent everything that came later.
      */
     @Test
-    void aPositionFromBeforeAllKnownStartsIsAsOldAsThese() throws IOException {
+    void positionBeforeRetainedEpochsFallsBackToOldest() throws IOException {
         MemoryStore store = new MemoryStore();
         ChangeLog log = open(store);
         log.recordVersions();
         LogPosition ahead = log.position(Long.MAX_VALUE);
         ChangeLog next = open(store);
         assertThat(next.validNanos(ahead)).isEqualTo(next.openedNanos());
-        for (int i = 0; i < MORE_THAN_ARE_KEPT; i++) log = open(store);
+        for (int i = 0; i < MORE_THAN_RETAINED; i++) log = open(store);
         assertThat(log.validNanos(ahead)).isGreaterThanOrEqualTo(next.openedNanos()).isLessThan(log.openedNanos() - 1_000_000);
     }
 

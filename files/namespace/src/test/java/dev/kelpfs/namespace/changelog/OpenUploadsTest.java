@@ -21,12 +21,12 @@ class OpenUploadsTest {
 
     /** Only data that no entry references is deleted, regardless of which transaction wrote the entry. */
     @Test
-    void whatACrashLeavesIsDeletedAndNothingElse() throws IOException {
+    void deletesOnlyDataOrphanedByCrash() throws IOException {
         ChangeLog log = open();
         log.beginUploads(List.of(id(1), id(2), id(3), id(4), id(5), id(6)));
         log.endUnused(List.of(id(5), id(6)));
         StoreTransaction create = log.begin();
-        create.create(EntryPath.parse("/file"), Entry.newBuilder().setName("file").addChunks(chunk(1)).build(), Origin.HERE);
+        create.create(EntryPath.parse("/file"), Entry.newBuilder().setName("file").addChunks(chunk(1)).build(), Origin.LOCAL);
         log.commit(create);
         StoreTransaction discard = log.begin();
         discard.deleteData(List.of(chunk(2)));
@@ -63,8 +63,8 @@ class OpenUploadsTest {
     private static DataDeletion parse(byte[] record) {
         try {
             return DataDeletion.parseFrom(record);
-        } catch (IOException damaged) {
-            throw new AssertionError(damaged);
+        } catch (IOException corrupt) {
+            throw new AssertionError(corrupt);
         }
     }
 }

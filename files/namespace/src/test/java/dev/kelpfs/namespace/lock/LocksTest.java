@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.lock.FileLocks.Result;
-import dev.kelpfs.namespace.lock.NamedLocks.RefusedException;
+import dev.kelpfs.namespace.lock.NamedLocks.LockRejectedException;
 import dev.kelpfs.namespace.store.MemoryStore;
 import dev.kelpfs.wire.filer.Lock;
 import dev.kelpfs.wire.filer.PosixLockRange;
@@ -27,15 +27,15 @@ class LocksTest {
     private final AtomicLong seconds = new AtomicLong(1_800_000_000);
 
     @Test
-    void aNamedLockOutlivesTheFiler() throws Exception {
+    void namedLockSurvivesRestart() throws Exception {
         Lock first = open().lock("l", Duration.ofSeconds(20), "me", "");
         NamedLocks restarted = open();
         assertThat(restarted.owner("l")).contains("me");
         assertThatThrownBy(() -> restarted.lock("l", Duration.ofSeconds(20), "you", ""))
-                .isInstanceOf(RefusedException.class).hasMessageContaining("lock already owned by me");
-        Lock prolonged = restarted.lock("l", Duration.ofSeconds(20), "me", first.getRenewToken());
-        assertThat(prolonged.getGeneration()).isEqualTo(first.getGeneration());
-        assertThatThrownBy(() -> restarted.unlock("l", first.getRenewToken())).isInstanceOf(RefusedException.class);
+                .isInstanceOf(LockRejectedException.class).hasMessageContaining("lock already owned by me");
+        Lock renewed = restarted.lock("l", Duration.ofSeconds(20), "me", first.getRenewToken());
+        assertThat(renewed.getGeneration()).isEqualTo(first.getGeneration());
+        assertThatThrownBy(() -> restarted.unlock("l", first.getRenewToken())).isInstanceOf(LockRejectedException.class);
 
         seconds.addAndGet(21);
         assertThat(restarted.owner("l")).isEmpty();
@@ -43,7 +43,7 @@ class LocksTest {
     }
 
     @Test
-    void aLockOfAnotherFilerIsHeldHereToo() throws Exception {
+    void honorsLockFromAnotherFiler() throws Exception {
         Lock theirs = Lock.newBuilder().setName("l").setOwner("me").setRenewToken("t").setGeneration(7).setSeq(3)
                 .setExpiredAtNs(Duration.ofSeconds(seconds.get() + 20).toNanos()).build();
         NamedLocks locks = open();
@@ -52,7 +52,7 @@ class LocksTest {
 
         assertThat(locks.owner("expired")).isEmpty();
         assertThatThrownBy(() -> open().lock("l", Duration.ofSeconds(20), "you", ""))
-                .isInstanceOf(RefusedException.class).hasMessageContaining("lock already owned by me");
+                .isInstanceOf(LockRejectedException.class).hasMessageContaining("lock already owned by me");
         assertThat(locks.lock("l", Duration.ofSeconds(20), "me", "t").getGeneration()).isEqualTo(7);
         assertThat(open().lock("other", Duration.ofSeconds(20), "you", "").getGeneration()).isEqualTo(8);
 
@@ -68,7 +68,7 @@ class LocksTest {
     }
 
     @Test
-    void rangesAreCutAndJoined() {
+    void splitsAndMergesRanges() {
         FileLocks locks = started();
         assertThat(locks.lock("f", range(1, WRITE, 0, 9))).isInstanceOf(Result.Granted.class);
         assertThat(locks.lock("f", range(2, READ, 9, 20))).isInstanceOf(Result.Conflict.class);
@@ -85,9 +85,9 @@ class LocksTest {
     }
 
     @Test
-    void aSilentSessionLosesItsLocksAndARestartGivesTimeToBringThemBack() {
+    void expiresIdleSessionsAndAllowsReclaimAfterRestart() {
         FileLocks locks = new FileLocks(ticker());
-        assertThat(locks.lock("f", range(1, WRITE, 0, 9))).isInstanceOf(Result.Later.class);
+        assertThat(locks.lock("f", range(1, WRITE, 0, 9))).isInstanceOf(Result.RetryLater.class);
         locks.restore("f", 2, List.of(range(2, WRITE, 0, 9)));
         seconds.addAndGet(10);
         assertThat(locks.lock("f", range(1, WRITE, 0, 9))).isInstanceOf(Result.Conflict.class);

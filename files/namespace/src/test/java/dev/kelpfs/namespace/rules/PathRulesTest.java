@@ -9,16 +9,16 @@ import org.junit.jupiter.api.Test;
 class PathRulesTest {
     /** Otherwise the rules could never be reverted, or would expire. */
     @Test
-    void theFileWithTheRulesFollowsNone() throws Exception {
+    void rulesFileIsExemptFromRules() throws Exception {
         PathRules rules = PathRules.parse(
                 "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/\", \"readOnly\": true, \"worm\": true, \"ttl\": \"1m\"}]}");
-        PathConf ofFile = rules.at(PathRules.FILE);
-        assertThat(ofFile.getReadOnly() || ofFile.getWorm() || !ofFile.getTtl().isEmpty()).isFalse();
+        PathConf rulesFileConf = rules.at(PathRules.FILE);
+        assertThat(rulesFileConf.getReadOnly() || rulesFileConf.getWorm() || !rulesFileConf.getTtl().isEmpty()).isFalse();
         assertThat(rules.at(EntryPath.parse("/a")).getTtl()).isEqualTo("1m");
     }
 
     @Test
-    void nothingIsWrittenBelowRulesThatCannotBeRead() {
+    void unreadableRulesMakeAllOtherPathsReadOnly() {
         assertThat(PathRules.readOnly().at(EntryPath.parse("/a/b")).getReadOnly()).isTrue();
         assertThat(PathRules.readOnly().at(PathRules.FILE).getReadOnly()).isFalse();
     }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 public final class CrashingStore implements EntryStore {
     private final EntryStore store;
     private final long lastWrite;
-    private final boolean isMade;
+    private final boolean isApplied;
     private long writes;
 
     /**
@@ -25,10 +25,10 @@ public final class CrashingStore implements EntryStore {
      * @param lastWrite the one-based number of the write to crash at
      * @param isApplied whether that write is applied
      */
-    public CrashingStore(EntryStore store, long lastWrite, boolean isMade) {
+    public CrashingStore(EntryStore store, long lastWrite, boolean isApplied) {
         this.store = store;
         this.lastWrite = lastWrite;
-        this.isMade = isMade;
+        this.isApplied = isApplied;
     }
 
     /** Returns the number of writes, including failed ones. */
@@ -43,7 +43,7 @@ public final class CrashingStore implements EntryStore {
     @Override
     public synchronized void apply(List<StoreChange> changes) throws IOException {
         writes++;
-        if (writes < lastWrite || writes == lastWrite && isMade) store.apply(changes);
+        if (writes < lastWrite || writes == lastWrite && isApplied) store.apply(changes);
         if (writes >= lastWrite) throw new IOException("simulated crash at write " + lastWrite);
     }
 

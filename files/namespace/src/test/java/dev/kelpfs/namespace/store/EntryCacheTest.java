@@ -54,7 +54,7 @@ class EntryCacheTest {
     }
 
     @Test
-    void largeEntriesAreNotKept() throws IOException {
+    void doesNotCacheLargeEntries() throws IOException {
         stored = entry(100_000);
         assertThat(find()).isEqualTo(stored);
         assertThat(find()).isEqualTo(stored);
@@ -62,7 +62,7 @@ class EntryCacheTest {
     }
 
     @Test
-    void aFailureIsNotRemembered() throws IOException {
+    void doesNotCacheFailures() throws IOException {
         assertThatThrownBy(() -> cache.find(ROW, row -> {
             throw new IOException("disk unavailable");
         })).hasMessage("disk unavailable");

@@ -40,7 +40,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void keepsNamesOfEveryKindApart() throws IOException {
+    void keepsUnusualNamesDistinct() throws IOException {
         List<StoreChange> puts = new ArrayList<>();
         for (int i = 0; i < NAMES.size(); i++) puts.add(new StoreChange.Put(path("/n").child(NAMES.get(i)), entry(NAMES.get(i), 100 + i)));
         store().apply(puts);
@@ -75,7 +75,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void keepsLargeEntries() throws IOException {
+    void storesLargeEntries() throws IOException {
         Entry.Builder chunked = entry("chunked", 1).toBuilder();
         for (int i = 0; i < 10_000; i++) {
             chunked.addChunks(FileChunk.newBuilder().setFid(FileId.newBuilder().setVolumeId(i % 7).setFileKey(i * 7919L).setCookie(i * 31))
@@ -92,7 +92,7 @@ public abstract class EntryStoreContract {
 
     /** A database may purge expired entries, but must not purge any early. */
     @Test
-    void keepsEntriesThatAreNotOver() throws IOException {
+    void keepsUnexpiredEntries() throws IOException {
         long now = InstantSource.system().instant().getEpochSecond();
         Entry hour = entry("hour", 1).toBuilder()
                 .setAttributes(FuseAttributes.newBuilder().setCrtime(now).setTtlSec(3600).setFileSize(1)).build();
@@ -104,7 +104,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void takesTheLastOfSeveralChangesOfOneName() throws IOException {
+    void lastChangeInBatchWins() throws IOException {
         ByteString key = ByteString.copyFromUtf8("k");
         store().apply(List.of(
                 new StoreChange.Put(path("/s/f"), entry("f", 1)), new StoreChange.Delete(path("/s/f")),
@@ -115,7 +115,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void keepsTheLastStateOfAnEntry() throws IOException {
+    void storesLatestEntryState() throws IOException {
         put("/a/f", 1);
         put("/a/f", 2);
         assertThat(store().find(path("/a/f"))).contains(entry("f", 2));
@@ -126,7 +126,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void listsNamesInTheOrderOfTheirBytes() throws IOException {
+    void listsNamesInByteOrder() throws IOException {
         for (String name : List.of("b", "ba", "bb", "a", "B", "c", "é", "\uD83D\uDE00", "\uFF5E")) put("/d/" + name, 1);
         put("/d/b/below", 1);
         put("/da", 1);
@@ -141,7 +141,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void listsNoMoreThanTheVisitorWants() throws IOException {
+    void stopsListingWhenVisitorReturnsFalse() throws IOException {
         for (int i = 0; i < 5; i++) put("/d/" + i, 1);
         List<String> seen = new ArrayList<>();
         store().list(path("/d"), NameRange.ALL, entry -> {
@@ -152,7 +152,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void movesADirectoryWithEverythingBelow() throws IOException {
+    void movesDirectoryWithDescendants() throws IOException {
         put("/a/d", 7);
         put("/a/d/f", 1);
         put("/a/d/s", 7);
@@ -173,7 +173,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void replacesAnEmptyDirectoryByAnother() throws IOException {
+    void moveReplacesEmptyDirectory() throws IOException {
         put("/a", 7);
         put("/b", 7);
         put("/a/f", 1);
@@ -185,7 +185,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void keepsValues() throws IOException {
+    void storesValues() throws IOException {
         ByteString key = ByteString.copyFrom(new byte[] {0, (byte) 0xff, 1});
         assertThat(store().value(key)).isEmpty();
         store().apply(List.of(new StoreChange.PutValue(key, ByteString.copyFromUtf8("v"))));
@@ -195,7 +195,7 @@ public abstract class EntryStoreContract {
     }
 
     @Test
-    void keepsJournalsInTheOrderOfTheirNumbers() throws IOException {
+    void ordersJournalsByRecordNumber() throws IOException {
         assertThat(store().lastNumber(Journal.EVENTS)).isZero();
         for (long number : new long[] {300, 5, 1L << 40, 6}) append(Journal.EVENTS, number);
         append(Journal.MOVES, 9);
@@ -210,7 +210,7 @@ public abstract class EntryStoreContract {
 
     /** A file that is moved back and forth is always at exactly one of the two paths. */
     @Test
-    void showsAMoveAsOneStep() throws Exception {
+    void moveIsAtomic() throws Exception {
         put("/a", 7);
         put("/a/d", 7);
         put("/a/d/f", 1);

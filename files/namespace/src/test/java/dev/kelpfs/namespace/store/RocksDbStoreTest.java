@@ -36,7 +36,7 @@ class RocksDbStoreTest extends EntryStoreContract {
     }
 
     @Test
-    void findsEverythingAfterAnotherStart(TestDirectory other) throws IOException {
+    void dataSurvivesReopen(TestDirectory other) throws IOException {
         try (RocksDbStore first = RocksDbStore.open(other.resolve("names"))) {
             first.apply(List.of(
                     new StoreChange.Put(path("/a/b/f"), entry("f", 1)),
@@ -56,13 +56,13 @@ class RocksDbStoreTest extends EntryStoreContract {
 
     /** Otherwise killed processes would fill up the temporary directory. */
     @Test
-    void keepsTheNativeLibraryBesideTheStore(TestDirectory other) throws Exception {
+    void extractsNativeLibraryNextToStore(TestDirectory other) throws Exception {
         Path store = Files.createDirectory(other.resolve("names"));
-        String program = RocksDbStoreTest.class.getName() + "$Opens";
+        String mainClass = RocksDbStoreTest.class.getName() + "$Opens";
         Process process = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + Files.createDirectory(other.resolve("tmp")),
-                "-cp", System.getProperty("java.class.path"), program, store.toString()).inheritIO().start();
+                "-cp", System.getProperty("java.class.path"), mainClass, store.toString()).inheritIO().start();
         assertThat(process.waitFor()).as("the process was killed").isNotZero();
         try (Stream<Path> left = Files.list(other.resolve("tmp"))) {
             assertThat(left.filter(file -> file.toString().contains("rocksdb"))).isEmpty();
@@ -78,7 +78,7 @@ class RocksDbStoreTest extends EntryStoreContract {
     }
 
     @Test
-    void refusesASecondUserOfItsFiles(TestDirectory other) throws IOException {
+    void rejectsSecondOpen(TestDirectory other) throws IOException {
         try (RocksDbStore first = RocksDbStore.open(other.resolve("names"))) {
             assertThat(first.find(path("/a"))).isEmpty();
             assertThatThrownBy(() -> RocksDbStore.open(other.resolve("names")))
@@ -87,7 +87,7 @@ class RocksDbStoreTest extends EntryStoreContract {
     }
 
     @Test
-    void saysThatItIsClosed(TestDirectory other) throws IOException {
+    void failsAfterClose(TestDirectory other) throws IOException {
         RocksDbStore closed = RocksDbStore.open(other.resolve("names"));
         closed.close();
         closed.close();

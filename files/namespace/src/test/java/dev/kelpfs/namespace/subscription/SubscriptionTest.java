@@ -34,7 +34,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void passesOverWhatNobodyWantsAndSaysHowFarItIs() throws IOException {
+    void skipsFilteredEventsAndReportsProgress() throws IOException {
         for (int i = 0; i < 2500; i++) create("/a/" + i);
         long last = create("/b/wanted");
         List<SubscribeMetadataResponse> all = follow(SubscribeMetadataRequest.newBuilder().setPathPrefix("/b"));
@@ -48,7 +48,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void sendsOldEventsTogetherToThoseWhoCanPartThem() throws IOException {
+    void batchesOldEventsIfClientSupportsIt() throws IOException {
         for (int i = 0; i < 300; i++) create("/a/" + i);
         seconds.addAndGet(300);
         create("/a/new");
@@ -59,11 +59,11 @@ class SubscriptionTest {
     }
 
     @Test
-    void refusesToFollowFromWhereEventsAreGone() throws IOException {
+    void rejectsStartBeforeRetainedEvents() throws IOException {
         long first = create("/a/old");
         seconds.addAndGet(100);
         long second = create("/a/new");
-        log.forget(Duration.ofSeconds(50));
+        log.dropOlderThan(Duration.ofSeconds(50));
         assertThat(follow(SubscribeMetadataRequest.newBuilder())).hasSize(1);
         assertThatThrownBy(() -> follow(SubscribeMetadataRequest.newBuilder().setSinceNs(first))).isInstanceOf(IOException.class);
         open();
@@ -87,7 +87,7 @@ class SubscriptionTest {
     private long create(String path) throws IOException {
         StoreTransaction change = log.begin();
         EntryPath name = EntryPath.parse(path);
-        change.create(name, Entry.newBuilder().setName(name.name()).build(), Origin.HERE);
+        change.create(name, Entry.newBuilder().setName(name.name()).build(), Origin.LOCAL);
         return log.commit(change).getFirst().getTsNs();
     }
 

@@ -10,7 +10,7 @@ import java.net.URI;
 /** Opens Azure storage accounts. */
 public final class AzureProvider implements StorageProvider {
     @Override
-    public boolean opens(String type) {
+    public boolean supports(String type) {
         return type.equals("azure");
     }
 

@@ -43,14 +43,14 @@ import java.util.function.Supplier;
 final class AzureStorage implements RemoteStorage {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    private static final int BUSY = 429;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
-    private static final int TRIES = 4;
-    private static final int REQUEST_SECONDS = 60;
-    private static final long FIRST_PAUSE_MILLIS = 200;
-    private static final long MAX_PAUSE_MILLIS = 5_000;
-    private static final Duration COPY_LIMIT = Duration.ofHours(1);
-    private static final long FIRST_BLOCK_BYTES = 4 << 20;
+    private static final int MAX_ATTEMPTS = 4;
+    private static final int REQUEST_TIMEOUT_SECONDS = 60;
+    private static final long INITIAL_BACKOFF_MILLIS = 200;
+    private static final long MAX_BACKOFF_MILLIS = 5_000;
+    private static final Duration COPY_TIMEOUT = Duration.ofHours(1);
+    private static final long MIN_BLOCK_BYTES = 4 << 20;
     private static final int MAX_BLOCKS = 10_000;
 
     private final BlobServiceClient client;
@@ -75,41 +75,41 @@ final class AzureStorage implements RemoteStorage {
                     protected void beforeSendingRequest(HttpPipelineCallContext request) {
                         try {
                             endpoints.check(URI.create(request.getHttpRequest().getUrl().toString()));
-                        } catch (IOException refused) {
+                        } catch (IOException rejected) {
                             // Omit the cause, because the client retries requests that fail with a cause of this type.
-                            throw new IllegalStateException(refused.getMessage());
+                            throw new IllegalStateException(rejected.getMessage());
                         }
                     }
                 })
                 .retryOptions(new RequestRetryOptions(
-                        RetryPolicyType.EXPONENTIAL, TRIES, REQUEST_SECONDS, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS, null))
+                        RetryPolicyType.EXPONENTIAL, MAX_ATTEMPTS, REQUEST_TIMEOUT_SECONDS, INITIAL_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS, null))
                 .buildClient());
     }
 
-    private static <T> T call(String what, Supplier<T> request) throws IOException {
+    private static <T> T call(String operation, Supplier<T> request) throws IOException {
         try {
             return request.get();
-        } catch (BlobStorageException refused) {
-            String message = what + " failed: " + refused.getStatusCode() + " " + refused.getErrorCode();
-            boolean isRefusal = refused.getStatusCode() < SERVER_ERROR && refused.getStatusCode() != BUSY;
-            throw concernsAll(refused)
-                    ? new StorageUnavailableException(message, refused, isRefusal) : new IOException(message, refused);
+        } catch (BlobStorageException rejected) {
+            String message = operation + " failed: " + rejected.getStatusCode() + " " + rejected.getErrorCode();
+            boolean isRejection = rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
+            throw affectsAllObjects(rejected)
+                    ? new StorageUnavailableException(message, rejected, isRejection) : new IOException(message, rejected);
         } catch (RuntimeException failed) {
             // The library wraps connection errors in several different ways.
             Throwable root = failed;
             while (root.getCause() != null) root = root.getCause();
-            throw new StorageUnavailableException(what + " failed: " + root, failed);
+            throw new StorageUnavailableException(operation + " failed: " + root, failed);
         }
     }
 
-    private static boolean concernsAll(BlobStorageException refused) {
-        int status = refused.getStatusCode();
-        return status >= SERVER_ERROR || status == FORBIDDEN || status == BUSY
-                || BlobErrorCode.CONTAINER_NOT_FOUND.equals(refused.getErrorCode());
+    private static boolean affectsAllObjects(BlobStorageException rejected) {
+        int status = rejected.getStatusCode();
+        return status >= SERVER_ERROR || status == FORBIDDEN || status == TOO_MANY_REQUESTS
+                || BlobErrorCode.CONTAINER_NOT_FOUND.equals(rejected.getErrorCode());
     }
 
     private static boolean isMissing(IOException failure) {
-        return failure.getCause() instanceof BlobStorageException refused && refused.getStatusCode() == NOT_FOUND;
+        return failure.getCause() instanceof BlobStorageException rejected && rejected.getStatusCode() == NOT_FOUND;
     }
 
     private BlobContainerClient container(String name) {
@@ -130,7 +130,7 @@ final class AzureStorage implements RemoteStorage {
     }
 
     @Override
-    public void makeBucket(String name) throws IOException {
+    public void createBucket(String name) throws IOException {
         call("creation of container " + name, () -> container(name).createIfNotExists());
     }
 
@@ -147,11 +147,11 @@ final class AzureStorage implements RemoteStorage {
         while (call("listing of container " + bucket, pages::hasNext)) {
             BlobItem item = pages.next();
             visitor.visit(new RemoteObject(item.getName(), item.getProperties().getContentLength(),
-                    item.getProperties().getLastModified().toEpochSecond(), plain(item.getProperties().getETag())));
+                    item.getProperties().getLastModified().toEpochSecond(), unquoted(item.getProperties().getETag())));
         }
     }
 
-    private static String plain(String etag) {
+    private static String unquoted(String etag) {
         return etag == null ? "" : etag.replace("\"", "");
     }
 
@@ -160,7 +160,7 @@ final class AzureStorage implements RemoteStorage {
         try {
             BlobProperties found = call("lookup of " + name(bucket, key), () -> blob(bucket, key).getProperties());
             return Optional.of(new RemoteObject(
-                    key, found.getBlobSize(), found.getLastModified().toEpochSecond(), plain(found.getETag())));
+                    key, found.getBlobSize(), found.getLastModified().toEpochSecond(), unquoted(found.getETag())));
         } catch (IOException failed) {
             if (isMissing(failed)) return Optional.empty();
             throw failed;
@@ -169,9 +169,9 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException {
-        BlobRequestConditions same = new BlobRequestConditions().setIfMatch(etag.isEmpty() ? null : "\"" + etag + "\"");
+        BlobRequestConditions ifUnchanged = new BlobRequestConditions().setIfMatch(etag.isEmpty() ? null : "\"" + etag + "\"");
         return call("read of " + name(bucket, key), () -> blob(bucket, key).openInputStream(
-                new BlobInputStreamOptions().setRange(new BlobRange(offset, length)).setRequestConditions(same)));
+                new BlobInputStreamOptions().setRange(new BlobRange(offset, length)).setRequestConditions(ifUnchanged)));
     }
 
     /**
@@ -180,7 +180,7 @@ final class AzureStorage implements RemoteStorage {
      */
     @Override
     public RemoteObject put(String bucket, String key, Content content, long bytes, String mime) throws IOException {
-        long blockBytes = FIRST_BLOCK_BYTES;
+        long blockBytes = MIN_BLOCK_BYTES;
         while (bytes / blockBytes >= MAX_BLOCKS) blockBytes *= 2;
         BlockBlobClient blob = blob(bucket, key).getBlockBlobClient();
         List<String> blocks = new ArrayList<>();
@@ -211,7 +211,7 @@ final class AzureStorage implements RemoteStorage {
     public Optional<RemoteObject> copy(String bucket, String fromKey, String toKey) throws IOException {
         try {
             call("copy of " + name(bucket, fromKey) + " to " + toKey,
-                    () -> blob(bucket, toKey).beginCopy(blob(bucket, fromKey).getBlobUrl(), null).waitForCompletion(COPY_LIMIT));
+                    () -> blob(bucket, toKey).beginCopy(blob(bucket, fromKey).getBlobUrl(), null).waitForCompletion(COPY_TIMEOUT));
             return find(bucket, toKey);
         } catch (IOException failed) {
             if (isMissing(failed)) return Optional.empty();

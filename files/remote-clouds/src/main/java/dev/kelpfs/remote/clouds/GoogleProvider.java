@@ -25,7 +25,7 @@ public final class GoogleProvider implements StorageProvider {
     }
 
     @Override
-    public boolean opens(String type) {
+    public boolean supports(String type) {
         return type.equals("gcs");
     }
 

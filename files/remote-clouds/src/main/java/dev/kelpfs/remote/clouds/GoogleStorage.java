@@ -43,10 +43,10 @@ final class GoogleStorage implements RemoteStorage {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
-    private static final int BUSY = 429;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
-    private static final int CONNECT_MILLIS = 10_000;
-    private static final int READ_MILLIS = 60_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
+    private static final int READ_TIMEOUT_MILLIS = 60_000;
     /** Total time limit for a request, including retries. */
     private static final int MAX_ELAPSED_MILLIS = 30_000;
     /** Buffered in memory per upload, so that a piece can be retried. */
@@ -99,24 +99,24 @@ final class GoogleStorage implements RemoteStorage {
     }
 
     private static HttpRequestInitializer requests(Optional<GoogleCredentials> credentials) {
-        if (credentials.isEmpty()) return request -> limit(request, (_, _, _) -> false);
+        if (credentials.isEmpty()) return request -> configureRetries(request, (_, _, _) -> false);
         HttpCredentialsAdapter login = new HttpCredentialsAdapter(credentials.get());
         return request -> {
             login.initialize(request);
-            limit(request, login);
+            configureRetries(request, login);
         };
     }
 
-    private static void limit(HttpRequest request, HttpUnsuccessfulResponseHandler login) {
-        HttpUnsuccessfulResponseHandler busy = new HttpBackOffUnsuccessfulResponseHandler(pauses())
-                .setBackOffRequired(answer -> answer.getStatusCode() >= SERVER_ERROR || answer.getStatusCode() == BUSY);
-        request.setConnectTimeout(CONNECT_MILLIS).setReadTimeout(READ_MILLIS)
-                .setIOExceptionHandler(new HttpBackOffIOExceptionHandler(pauses()))
-                .setUnsuccessfulResponseHandler((sent, answer, canRepeat) ->
-                        login.handleResponse(sent, answer, canRepeat) || busy.handleResponse(sent, answer, canRepeat));
+    private static void configureRetries(HttpRequest request, HttpUnsuccessfulResponseHandler login) {
+        HttpUnsuccessfulResponseHandler busy = new HttpBackOffUnsuccessfulResponseHandler(backoff())
+                .setBackOffRequired(response -> response.getStatusCode() >= SERVER_ERROR || response.getStatusCode() == TOO_MANY_REQUESTS);
+        request.setConnectTimeout(CONNECT_TIMEOUT_MILLIS).setReadTimeout(READ_TIMEOUT_MILLIS)
+                .setIOExceptionHandler(new HttpBackOffIOExceptionHandler(backoff()))
+                .setUnsuccessfulResponseHandler((sent, response, canRetry) ->
+                        login.handleResponse(sent, response, canRetry) || busy.handleResponse(sent, response, canRetry));
     }
 
-    private static ExponentialBackOff pauses() {
+    private static ExponentialBackOff backoff() {
         return new ExponentialBackOff.Builder().setMaxElapsedTimeMillis(MAX_ELAPSED_MILLIS).build();
     }
 
@@ -125,21 +125,21 @@ final class GoogleStorage implements RemoteStorage {
         T send() throws IOException;
     }
 
-    private static <T> T call(String what, Request<T> request) throws IOException {
+    private static <T> T call(String operation, Request<T> request) throws IOException {
         try {
             return request.send();
-        } catch (HttpResponseException refused) {
-            boolean hasReason = refused instanceof GoogleJsonResponseException json && json.getDetails() != null;
-            String reason = hasReason ? ((GoogleJsonResponseException) refused).getDetails().getMessage() : refused.getStatusMessage();
-            String message = what + " failed: " + refused.getStatusCode() + " " + reason;
-            boolean isRefusal = refused.getStatusCode() < SERVER_ERROR && refused.getStatusCode() != BUSY;
-            throw concernsAll(refused.getStatusCode())
-                    ? new StorageUnavailableException(message, refused, isRefusal) : new IOException(message, refused);
+        } catch (HttpResponseException rejected) {
+            boolean hasReason = rejected instanceof GoogleJsonResponseException json && json.getDetails() != null;
+            String reason = hasReason ? ((GoogleJsonResponseException) rejected).getDetails().getMessage() : rejected.getStatusMessage();
+            String message = operation + " failed: " + rejected.getStatusCode() + " " + reason;
+            boolean isRejection = rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
+            throw affectsAllObjects(rejected.getStatusCode())
+                    ? new StorageUnavailableException(message, rejected, isRejection) : new IOException(message, rejected);
         } catch (ContentException content) {
-            throw new IOException(what + " failed: " + content.getMessage(), content);
+            throw new IOException(operation + " failed: " + content.getMessage(), content);
         } catch (IOException failed) {
             // The connection or authentication failed.
-            throw new StorageUnavailableException(what + " failed: " + failed.getMessage(), failed);
+            throw new StorageUnavailableException(operation + " failed: " + failed.getMessage(), failed);
         }
     }
 
@@ -152,12 +152,12 @@ final class GoogleStorage implements RemoteStorage {
         }
     }
 
-    private static boolean concernsAll(int status) {
-        return status >= SERVER_ERROR || status == UNAUTHORIZED || status == FORBIDDEN || status == BUSY;
+    private static boolean affectsAllObjects(int status) {
+        return status >= SERVER_ERROR || status == UNAUTHORIZED || status == FORBIDDEN || status == TOO_MANY_REQUESTS;
     }
 
     private static boolean isResponse(IOException failure, int status) {
-        return failure.getCause() instanceof HttpResponseException refused && refused.getStatusCode() == status;
+        return failure.getCause() instanceof HttpResponseException rejected && rejected.getStatusCode() == status;
     }
 
     private static String name(String bucket, String key) {
@@ -178,12 +178,12 @@ final class GoogleStorage implements RemoteStorage {
     }
 
     @Override
-    public void makeBucket(String name) throws IOException {
+    public void createBucket(String name) throws IOException {
         try {
             call("creation of bucket " + name, () -> client.buckets().insert(project, new Bucket().setName(name)).execute());
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             // Bucket names are globally unique, so the existing bucket may belong to another account.
-            if (!isResponse(refused, CONFLICT) || !buckets().contains(name)) throw refused;
+            if (!isResponse(rejected, CONFLICT) || !buckets().contains(name)) throw rejected;
         }
     }
 
@@ -210,7 +210,7 @@ final class GoogleStorage implements RemoteStorage {
         return new RemoteObject(item.getName(), item.getSize().longValue(), item.getUpdated().getValue() / 1000, item.getEtag());
     }
 
-    private Optional<StorageObject> look(String bucket, String key) throws IOException {
+    private Optional<StorageObject> lookup(String bucket, String key) throws IOException {
         try {
             return Optional.of(call("lookup of " + name(bucket, key), () -> client.objects().get(bucket, key).execute()));
         } catch (IOException failed) {
@@ -221,13 +221,13 @@ final class GoogleStorage implements RemoteStorage {
 
     @Override
     public Optional<RemoteObject> find(String bucket, String key) throws IOException {
-        return look(bucket, key).map(GoogleStorage::object);
+        return lookup(bucket, key).map(GoogleStorage::object);
     }
 
     /** Looks up the object first, because GCS matches on the generation number rather than the ETag. */
     @Override
     public InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException {
-        StorageObject now = look(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " was deleted"));
+        StorageObject now = lookup(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " was deleted"));
         if (!etag.isEmpty() && !etag.equals(now.getEtag())) throw new IOException(name(bucket, key) + " was replaced");
         return call("read of " + name(bucket, key), () -> {
             Storage.Objects.Get get = client.objects().get(bucket, key).setGeneration(now.getGeneration());

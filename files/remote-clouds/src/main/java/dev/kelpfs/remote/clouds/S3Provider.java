@@ -14,7 +14,7 @@ public final class S3Provider implements StorageProvider {
             Set.of("s3", "b2", "aliyun", "tencent", "baidu", "wasabi", "filebase", "storj", "contabo");
 
     @Override
-    public boolean opens(String type) {
+    public boolean supports(String type) {
         return TYPES.contains(type);
     }
 

@@ -44,7 +44,7 @@ final class S3Storage implements RemoteStorage {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     /** Time limit until the content starts arriving, including retries, because a client may be waiting. */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
-    private static final long FIRST_PART_BYTES = 16 << 20;
+    private static final long MIN_PART_BYTES = 16 << 20;
     private static final int MAX_PARTS = 1000;
     private static final String OCTET_STREAM = "application/octet-stream";
 
@@ -80,8 +80,8 @@ final class S3Storage implements RemoteStorage {
                         public void beforeTransmission(Context.BeforeTransmission request, ExecutionAttributes attributes) {
                             try {
                                 endpoints.check(request.httpRequest().getUri());
-                            } catch (IOException refused) {
-                                throw SdkClientException.create(refused.getMessage(), refused);
+                            } catch (IOException rejected) {
+                                throw SdkClientException.create(rejected.getMessage(), rejected);
                             }
                         }
                     }));
@@ -89,20 +89,20 @@ final class S3Storage implements RemoteStorage {
         return new S3Storage(builder.build(), settings);
     }
 
-    private static <T> T call(String what, Supplier<T> request) throws IOException {
+    private static <T> T call(String operation, Supplier<T> request) throws IOException {
         try {
             return request.get();
         } catch (SdkException failed) {
-            String message = what + " failed: " + failed.getMessage();
-            boolean isRefusal = failed instanceof S3Exception answer && answer.statusCode() < SERVER_ERROR;
-            throw concernsAll(failed) ? new StorageUnavailableException(message, failed, isRefusal) : new IOException(message, failed);
+            String message = operation + " failed: " + failed.getMessage();
+            boolean isRejection = failed instanceof S3Exception response && response.statusCode() < SERVER_ERROR;
+            throw affectsAllObjects(failed) ? new StorageUnavailableException(message, failed, isRejection) : new IOException(message, failed);
         } catch (UncheckedIOException failed) {
             Throwable cause = Objects.requireNonNull(failed.getCause());
-            throw new IOException(what + " failed: " + cause.getMessage(), cause);
+            throw new IOException(operation + " failed: " + cause.getMessage(), cause);
         }
     }
 
-    private static boolean concernsAll(SdkException failure) {
+    private static boolean affectsAllObjects(SdkException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             // The content of one upload could not be read.
             if (cause instanceof UncheckedIOException) return false;
@@ -129,14 +129,14 @@ final class S3Storage implements RemoteStorage {
     }
 
     @Override
-    public void makeBucket(String name) throws IOException {
+    public void createBucket(String name) throws IOException {
         // Amazon also requires the region as a location constraint, except in us-east-1; other providers do not support
         // that.
-        boolean namesRegion = settings.endpoint().isEmpty() && !settings.region().equals("us-east-1");
+        boolean needsLocationConstraint = settings.endpoint().isEmpty() && !settings.region().equals("us-east-1");
         try {
             call("creation of bucket " + name, () -> client.createBucket(request -> {
                 request.bucket(name);
-                if (namesRegion) request.createBucketConfiguration(place -> place.locationConstraint(settings.region()));
+                if (needsLocationConstraint) request.createBucketConfiguration(place -> place.locationConstraint(settings.region()));
             }));
         } catch (IOException failed) {
             if (!(failed.getCause() instanceof BucketAlreadyOwnedByYouException)) throw failed;
@@ -157,13 +157,13 @@ final class S3Storage implements RemoteStorage {
             var page = call("listing of bucket " + bucket,
                     () -> client.listObjectsV2(request -> request.bucket(bucket).prefix(prefix).continuationToken(token)));
             for (var object : page.contents()) {
-                visitor.visit(new RemoteObject(object.key(), object.size(), object.lastModified().getEpochSecond(), plain(object.eTag())));
+                visitor.visit(new RemoteObject(object.key(), object.size(), object.lastModified().getEpochSecond(), unquoted(object.eTag())));
             }
             next = Boolean.TRUE.equals(page.isTruncated()) ? page.nextContinuationToken() : null;
         } while (next != null);
     }
 
-    private static String plain(String etag) {
+    private static String unquoted(String etag) {
         return etag == null ? "" : etag.replace("\"", "");
     }
 
@@ -173,7 +173,7 @@ final class S3Storage implements RemoteStorage {
             HeadObjectResponse found =
                     call("lookup of " + name(bucket, key), () -> client.headObject(request -> request.bucket(bucket).key(key)));
             return Optional.of(new RemoteObject(
-                    key, found.contentLength(), found.lastModified().getEpochSecond(), plain(found.eTag())));
+                    key, found.contentLength(), found.lastModified().getEpochSecond(), unquoted(found.eTag())));
         } catch (IOException failed) {
             if (isMissing(failed)) return Optional.empty();
             throw failed;
@@ -192,8 +192,8 @@ final class S3Storage implements RemoteStorage {
     @Override
     public RemoteObject put(String bucket, String key, Content content, long bytes, String mime) throws IOException {
         String type = mime.isEmpty() ? OCTET_STREAM : mime;
-        if (bytes > FIRST_PART_BYTES) {
-            inParts(bucket, key, content, bytes, type);
+        if (bytes > MIN_PART_BYTES) {
+            putMultipart(bucket, key, content, bytes, type);
         } else {
             call("upload of " + name(bucket, key), () -> client.putObject(request -> {
                 request.bucket(bucket).key(key).contentType(type);
@@ -215,8 +215,8 @@ final class S3Storage implements RemoteStorage {
         }, bytes, type);
     }
 
-    private void inParts(String bucket, String key, Content content, long bytes, String type) throws IOException {
-        long partBytes = FIRST_PART_BYTES;
+    private void putMultipart(String bucket, String key, Content content, long bytes, String type) throws IOException {
+        long partBytes = MIN_PART_BYTES;
         while (bytes / partBytes >= MAX_PARTS) partBytes *= 4;
         String upload = call("upload of " + name(bucket, key), () -> client.createMultipartUpload(request -> {
             request.bucket(bucket).key(key).contentType(type);
@@ -239,8 +239,8 @@ final class S3Storage implements RemoteStorage {
             try {
                 call("abort of the failed upload of " + name(bucket, key),
                         () -> client.abortMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(upload)));
-            } catch (IOException notEnded) {
-                failed.addSuppressed(notEnded);
+            } catch (IOException abortFailure) {
+                failed.addSuppressed(abortFailure);
             }
             throw failed;
         }

@@ -37,8 +37,8 @@ record S3StorageSettings(String endpoint, String region, String accessKey, Strin
         return new S3StorageSettings(uri, region, accessKey, secretKey, isPathStyle, storageClass);
     }
 
-    private static String or(String text, String otherwise) {
-        return text.isEmpty() ? otherwise : text;
+    private static String or(String text, String defaultValue) {
+        return text.isEmpty() ? defaultValue : text;
     }
 
     /** Omits the secret, because these settings are logged. */

@@ -24,20 +24,20 @@ class AzureStorageTest {
     }
 
     @Test
-    void anAccountNeedsItsKey() {
+    void requiresAccountKey() {
         assertThatThrownBy(() -> open("http://127.0.0.1:1/" + ACCOUNT, "")).hasMessageContaining("requires an Azure account key");
     }
 
     @Test
-    void aStorageThatIsAwayIsAnOutage() throws IOException {
+    void unreachableStorageIsOutage() throws IOException {
         try (RemoteStorage storage = open("http://127.0.0.1:1/" + ACCOUNT, KEY)) {
             assertThatThrownBy(storage::buckets).isInstanceOfSatisfying(
-                    IOException.class, away -> assertThat(RemoteStorages.isOutage(away)).isTrue());
+                    IOException.class, failure -> assertThat(RemoteStorages.isOutage(failure)).isTrue());
         }
     }
 
     @Test
-    void eachRequestAsksWhetherTheAddressMayBeReached() throws IOException {
+    void checksEndpointPolicyOnEachRequest() throws IOException {
         try (RemoteStorage storage = AzureStorage.open("http://198.18.0.1/" + ACCOUNT, ACCOUNT, KEY, EndpointPolicy.CONFIGURED)) {
             assertThatThrownBy(storage::buckets).hasMessageContaining("allowUntrustedRemoteEndpoints");
         }

@@ -22,7 +22,7 @@ class GoogleStorageTest {
     }
 
     @Test
-    void onlyCredentialsThatNameNoOtherAddressesAreTaken() {
+    void rejectsCredentialsThatReferToOtherLocations() {
         assertThatThrownBy(() -> open("", "/etc/google.json")).hasMessageContaining("run remote.configure again");
         assertThatThrownBy(() -> open("", "{\"type\":\"authorized_user\"}")).isInstanceOf(IOException.class);
     }
@@ -36,7 +36,7 @@ class GoogleStorageTest {
         }
         try (RemoteStorage storage = open("127.0.0.1:1", "")) {
             assertThatThrownBy(storage::buckets).isInstanceOfSatisfying(
-                    IOException.class, away -> assertThat(RemoteStorages.isOutage(away)).isTrue());
+                    IOException.class, failure -> assertThat(RemoteStorages.isOutage(failure)).isTrue());
         }
     }
 }

@@ -26,8 +26,8 @@ final class StorageContract {
      */
     static void check(RemoteStorage storage, String bucket) throws IOException {
         byte[] large = new Seed(7).bytes(LARGE);
-        storage.makeBucket(bucket);
-        storage.makeBucket(bucket);
+        storage.createBucket(bucket);
+        storage.createBucket(bucket);
         assertThat(storage.buckets()).contains(bucket);
         assertThat(storage.isEmpty(bucket)).isTrue();
 

@@ -26,16 +26,16 @@ final class CassandraSession implements AutoCloseable {
     private static final int MAX_PORT = 65535;
     private static final int DEFAULT_CONNECT_MILLIS = 5000;
     private static final int MAX_TIMEOUT_MILLIS = 60_000;
-    private static final Duration REQUEST = Duration.ofSeconds(10);
-    private static final Duration FIRST_RECONNECT = Duration.ofMillis(200);
-    private static final Duration LAST_RECONNECT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration INITIAL_RECONNECT_DELAY = Duration.ofMillis(200);
+    private static final Duration MAX_RECONNECT_DELAY = Duration.ofSeconds(5);
 
     final CqlSession cql;
-    private final String place;
+    private final String description;
 
-    private CassandraSession(CqlSession cql, String place) {
+    private CassandraSession(CqlSession cql, String description) {
         this.cql = cql;
-        this.place = place;
+        this.description = description;
     }
 
     static CassandraSession open(StoreSettings settings) throws ConfigurationException, IOException {
@@ -43,7 +43,7 @@ final class CassandraSession implements AutoCloseable {
         String keyspace = settings.text("keyspace", "");
         if (hosts.isEmpty()) throw new ConfigurationException(settings.key("hosts") + " is required; set it to a list of hosts and ports");
         if (keyspace.isEmpty()) throw new ConfigurationException(settings.key("keyspace") + " is required");
-        String place = "Cassandra at " + String.join(", ", hosts) + ", keyspace " + keyspace;
+        String description = "Cassandra at " + String.join(", ", hosts) + ", keyspace " + keyspace;
         CqlSessionBuilder builder = CqlSession.builder()
                 .withConfigLoader(options(settings))
                 .withClassLoader(CassandraSession.class.getClassLoader())
@@ -59,11 +59,11 @@ final class CassandraSession implements AutoCloseable {
                     settings.flag("ssl_enable_host_verification", true)));
         }
         try {
-            return new CassandraSession(builder.build(), place);
+            return new CassandraSession(builder.build(), description);
         } catch (InvalidKeyspaceException missing) {
-            throw new IOException(place + ": the keyspace does not exist. Create it first, for example with CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};", missing);
+            throw new IOException(description + ": the keyspace does not exist. Create it first, for example with CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};", missing);
         } catch (DriverException | IllegalStateException failed) {
-            throw new IOException("cannot connect to " + place + ": " + reason(failed), failed);
+            throw new IOException("cannot connect to " + description + ": " + reason(failed), failed);
         }
     }
 
@@ -76,15 +76,15 @@ final class CassandraSession implements AutoCloseable {
         ProgrammaticDriverConfigLoaderBuilder options = DriverConfigLoader.programmaticBuilder()
                 .withString(DefaultDriverOption.REQUEST_CONSISTENCY, ConsistencyLevel.LOCAL_QUORUM.name())
                 .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, REQUEST)
+                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, REQUEST_TIMEOUT)
                 .withClass(DefaultDriverOption.RETRY_POLICY_CLASS, SlowWriteRetries.class)
                 .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, Duration.ofMillis(connect))
                 // All requests have completed by shutdown. By default, the driver would wait two seconds for more,
                 // twice.
                 .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, FIRST_RECONNECT)
-                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, LAST_RECONNECT);
+                .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, INITIAL_RECONNECT_DELAY)
+                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, MAX_RECONNECT_DELAY);
         // If none is configured, the contact points' data center is used as the local one.
         if (settings.text("localDC", "").isEmpty()) {
             options.withClass(DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, DcInferringLoadBalancingPolicy.class);
@@ -105,7 +105,7 @@ final class CassandraSession implements AutoCloseable {
     }
 
     IOException failure(Throwable failed) {
-        return new IOException("filer metadata store (" + place + ") failed: " + reason(failed), failed);
+        return new IOException("filer metadata store (" + description + ") failed: " + reason(failed), failed);
     }
 
     /** Returns the first node's error, because the driver's own message lists every node. */
@@ -119,7 +119,7 @@ final class CassandraSession implements AutoCloseable {
 
     @Override
     public String toString() {
-        return place;
+        return description;
     }
 
     @Override

@@ -47,15 +47,15 @@ final class CassandraStore implements FilerStore {
     }
 
     @Override
-    public void requireLists(String directory) throws IOException {
-        unlisted.requireLists(directory);
+    public void requireListableTree(String directory) throws IOException {
+        unlisted.requireListableTree(directory);
     }
 
     @Override
-    public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
-        unlisted.requireList(directory);
+    public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
+        unlisted.requireListable(directory);
         List<Row> rows = new ArrayList<>();
-        ResultSet found = execute(table.list(directory, from, inclusive, most));
+        ResultSet found = execute(table.list(directory, from, inclusive, limit));
         try {
             found.forEach(row -> rows.add(new Row(row.getString(0), bytes(row.getByteBuffer(1)))));
         } catch (DriverException failed) {
@@ -80,19 +80,19 @@ final class CassandraStore implements FilerStore {
 
     /** Returns 1. Cassandra's logged batches are atomic, but slower than the filer's own change record. */
     @Override
-    public int mostTogether() {
+    public int maxAtomicChanges() {
         return 1;
     }
 
     @Override
     public void write(List<RowChange> changes) throws IOException {
-        Deque<CompletionStage<AsyncResultSet>> underWay = new ArrayDeque<>();
+        Deque<CompletionStage<AsyncResultSet>> inFlight = new ArrayDeque<>();
         try {
             for (RowChange change : changes) {
-                if (underWay.size() == MAX_CONCURRENT_REQUESTS) underWay.remove().toCompletableFuture().join();
-                underWay.add(session.cql.executeAsync(table.change(change)));
+                if (inFlight.size() == MAX_CONCURRENT_REQUESTS) inFlight.remove().toCompletableFuture().join();
+                inFlight.add(session.cql.executeAsync(table.change(change)));
             }
-            while (!underWay.isEmpty()) underWay.remove().toCompletableFuture().join();
+            while (!inFlight.isEmpty()) inFlight.remove().toCompletableFuture().join();
         } catch (CompletionException failed) {
             throw session.failure(failed.getCause() == null ? failed : failed.getCause());
         } catch (DriverException failed) {

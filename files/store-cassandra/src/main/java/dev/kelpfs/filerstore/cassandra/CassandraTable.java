@@ -70,9 +70,9 @@ final class CassandraTable {
             try {
                 session.cql.execute(create);
                 return new CassandraTable(session, hasHash, unlisted);
-            } catch (DriverException refused) {
-                refused.addSuppressed(missing);
-                throw new IOException(session + ": table filemeta is missing or has different columns, and could not be created: " + refused.getMessage() + ". Run: " + create + ";", refused);
+            } catch (DriverException createFailure) {
+                createFailure.addSuppressed(missing);
+                throw new IOException(session + ": table filemeta is missing or has different columns, and could not be created: " + createFailure.getMessage() + ". Run: " + create + ";", createFailure);
             }
         } catch (DriverException failed) {
             throw session.failure(failed);
@@ -84,20 +84,20 @@ final class CassandraTable {
     }
 
     BoundStatement findValue(byte[] key) {
-        return find.bind(place(directoryOf(key), nameOf(key)));
+        return find.bind(bindValues(directoryOf(key), nameOf(key)));
     }
 
-    BoundStatement list(String directory, String from, boolean inclusive, int most) {
-        return (inclusive ? listFrom : listAfter).bind(place(directory, from, most));
+    BoundStatement list(String directory, String from, boolean inclusive, int limit) {
+        return (inclusive ? listFrom : listAfter).bind(bindValues(directory, from, limit));
     }
 
     BoundStatement change(RowChange change) {
         return switch (change) {
             case RowChange.Put row -> put(row.directory(), row.name(), row.value(), row.secondsToLive());
             case RowChange.Delete row -> delete.bind(row(row.directory(), row.name()));
-            case RowChange.Clear all -> clear.bind(place(all.directory()));
+            case RowChange.Clear all -> clear.bind(bindValues(all.directory()));
             case RowChange.PutValue value -> value.value().length == 0
-                    ? delete.bind(place(directoryOf(value.key()), nameOf(value.key())))
+                    ? delete.bind(bindValues(directoryOf(value.key()), nameOf(value.key())))
                     : put(directoryOf(value.key()), nameOf(value.key()), value.value(), 0);
         };
     }
@@ -111,10 +111,10 @@ final class CassandraTable {
         List<Object> values = new ArrayList<>();
         values.add(isListed ? name : "");
         values.addAll(Arrays.asList(more));
-        return place(isListed ? directory : HexFormat.of().toHexDigits(hash(directory)).substring(0, HASH_DIGITS) + name, values.toArray());
+        return bindValues(isListed ? directory : HexFormat.of().toHexDigits(hash(directory)).substring(0, HASH_DIGITS) + name, values.toArray());
     }
 
-    private Object[] place(String directory, Object... more) {
+    private Object[] bindValues(String directory, Object... more) {
         List<Object> values = new ArrayList<>();
         if (hasHash) values.add(hash(directory));
         values.add(directory);

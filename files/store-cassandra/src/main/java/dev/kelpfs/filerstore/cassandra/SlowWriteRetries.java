@@ -12,7 +12,7 @@ import com.datastax.oss.driver.internal.core.retry.DefaultRetryPolicy;
  * fails immediately. All the filer's statements are idempotent. Public because the driver instantiates it.
  */
 public final class SlowWriteRetries extends DefaultRetryPolicy {
-    private static final int MOST = 2;
+    private static final int MAX_RETRIES = 2;
 
     public SlowWriteRetries(DriverContext context, String profile) {
         super(context, profile);
@@ -21,6 +21,6 @@ public final class SlowWriteRetries extends DefaultRetryPolicy {
     @Override
     public RetryVerdict onWriteTimeoutVerdict(
             Request request, ConsistencyLevel consistency, WriteType type, int required, int received, int retries) {
-        return retries < MOST ? RetryVerdict.RETRY_SAME : RetryVerdict.RETHROW;
+        return retries < MAX_RETRIES ? RetryVerdict.RETRY_SAME : RetryVerdict.RETHROW;
     }
 }

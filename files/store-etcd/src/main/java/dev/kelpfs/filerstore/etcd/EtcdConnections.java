@@ -39,11 +39,11 @@ final class EtcdConnections implements AutoCloseable {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
     /** How long to keep retrying unavailable members, which gives the others time to elect a leader. */
-    private static final Duration RETRIES = Duration.ofSeconds(3);
-    private static final long PAUSE_MILLIS = 50;
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(3);
+    private static final long RETRY_BACKOFF_MILLIS = 50;
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final String place;
+    private final String description;
     private final List<ManagedChannel> members;
     private final Duration timeout;
     private final AuthenticateRequest login;
@@ -52,10 +52,10 @@ final class EtcdConnections implements AutoCloseable {
     /** The auth token; empty if etcd does not require authentication. */
     private volatile String token = "";
     /** Whether etcd reported that authentication is disabled, although credentials are configured. */
-    private volatile boolean isOpen;
+    private volatile boolean isAuthDisabled;
 
-    private EtcdConnections(String place, List<ManagedChannel> members, Duration timeout, AuthenticateRequest login) {
-        this.place = place;
+    private EtcdConnections(String description, List<ManagedChannel> members, Duration timeout, AuthenticateRequest login) {
+        this.description = description;
         this.members = members;
         this.timeout = timeout;
         this.login = login;
@@ -88,8 +88,8 @@ final class EtcdConnections implements AutoCloseable {
         try {
             Duration timeout = text.isEmpty() ? DEFAULT_TIMEOUT : DurationText.parse(text);
             if (timeout.isPositive() && timeout.compareTo(MAX_TIMEOUT) <= 0) return timeout;
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(settings.key("timeout") + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new ConfigurationException(settings.key("timeout") + ": " + invalid.getMessage(), invalid);
         }
         throw new ConfigurationException(settings.key("timeout") + " must be positive and at most 1m, got " + text);
     }
@@ -114,37 +114,37 @@ final class EtcdConnections implements AutoCloseable {
         // One client's thread also writes other clients' changes, which must not fail if that client disconnects.
         Context client = Context.ROOT.attach();
         try {
-            return repeating(call);
+            return callWithRetries(call);
         } finally {
             Context.ROOT.detach(client);
         }
     }
 
-    private <T> T repeating(Function<KVGrpc.KVBlockingStub, T> call) throws IOException {
+    private <T> T callWithRetries(Function<KVGrpc.KVBlockingStub, T> call) throws IOException {
         long begin = ticker.nanos();
         boolean isNewToken = false;
         while (true) {
-            int asked = member;
-            ManagedChannel channel = members.get(asked);
+            int current = member;
+            ManagedChannel channel = members.get(current);
             // Other threads may clear the token concurrently.
             String sent = token;
             try {
-                if (sent.isEmpty() && !login.getName().isEmpty() && !isOpen) {
+                if (sent.isEmpty() && !login.getName().isEmpty() && !isAuthDisabled) {
                     sent = authenticate(channel);
                     token = sent;
                     isNewToken = true;
                 }
-                return call.apply(limited(KVGrpc.newBlockingStub(channel), sent));
+                return call.apply(withOptions(KVGrpc.newBlockingStub(channel), sent));
             } catch (StatusRuntimeException failed) {
-                boolean isTokenOld = !isNewToken && (isOpen || !sent.isEmpty()) && refusesToken(failed.getStatus());
-                boolean isAway = failed.getStatus().getCode() == Status.Code.UNAVAILABLE && ticker.since(begin).compareTo(RETRIES) < 0;
+                boolean isTokenStale = !isNewToken && (isAuthDisabled || !sent.isEmpty()) && rejectsToken(failed.getStatus());
+                boolean isUnavailable = failed.getStatus().getCode() == Status.Code.UNAVAILABLE && ticker.since(begin).compareTo(RETRY_TIMEOUT) < 0;
                 // A member that lost power times out instead of refusing connections, so use another member for the
                 // next call.
-                if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) member = (asked + 1) % members.size();
-                if (!isTokenOld && !isAway) throw failure(failed);
+                if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) member = (current + 1) % members.size();
+                if (!isTokenStale && !isUnavailable) throw failure(failed);
                 token = "";
-                isOpen = false;
-                if (isAway) askNext(asked, failed);
+                isAuthDisabled = false;
+                if (isUnavailable) failOver(current, failed);
             }
         }
     }
@@ -152,10 +152,10 @@ final class EtcdConnections implements AutoCloseable {
     /** Authenticates and returns the token, or an empty string if etcd has authentication disabled. */
     private String authenticate(ManagedChannel channel) {
         try {
-            return limited(AuthGrpc.newBlockingStub(channel), "").authenticate(login).getToken();
-        } catch (StatusRuntimeException refused) {
-            if (!String.valueOf(refused.getStatus().getDescription()).contains("authentication is not enabled")) throw refused;
-            isOpen = true;
+            return withOptions(AuthGrpc.newBlockingStub(channel), "").authenticate(login).getToken();
+        } catch (StatusRuntimeException rejected) {
+            if (!String.valueOf(rejected.getStatus().getDescription()).contains("authentication is not enabled")) throw rejected;
+            isAuthDisabled = true;
             return "";
         }
     }
@@ -164,26 +164,26 @@ final class EtcdConnections implements AutoCloseable {
      * Returns whether etcd rejected the token. JWT tokens are invalidated by any user or role change, and a request
      * without a token has no user name.
      */
-    private static boolean refusesToken(Status status) {
+    private static boolean rejectsToken(Status status) {
         String reason = String.valueOf(status.getDescription());
         return status.getCode() == Status.Code.UNAUTHENTICATED
                 || reason.contains("revision of auth store is old") || reason.contains("user name is empty");
     }
 
-    private <S extends AbstractStub<S>> S limited(S stub, String token) {
-        S limited = stub.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        if (token.isEmpty()) return limited;
+    private <S extends AbstractStub<S>> S withOptions(S stub, String token) {
+        S withOptions = stub.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        if (token.isEmpty()) return withOptions;
         Metadata headers = new Metadata();
         headers.put(TOKEN, token);
-        return limited.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+        return withOptions.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    private void askNext(int asked, StatusRuntimeException failed) throws IOException {
-        int next = (asked + 1) % members.size();
+    private void failOver(int current, StatusRuntimeException failed) throws IOException {
+        int next = (current + 1) % members.size();
         member = next;
         members.get(next).resetConnectBackoff();
         try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(RETRY_BACKOFF_MILLIS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw failure(failed);
@@ -196,7 +196,7 @@ final class EtcdConnections implements AutoCloseable {
             reason += ". Compact and defragment etcd, then run: etcdctl alarm disarm. Set" + " --auto-compaction-retention to limit its size";
         }
         return new IOException(
-                "filer metadata store (" + place + ") failed: " + failed.getStatus().getCode() + ", " + reason, failed);
+                "filer metadata store (" + description + ") failed: " + failed.getStatus().getCode() + ", " + reason, failed);
     }
 
     @Override
@@ -206,6 +206,6 @@ final class EtcdConnections implements AutoCloseable {
 
     @Override
     public String toString() {
-        return place;
+        return description;
     }
 }

@@ -27,7 +27,7 @@ final class EtcdKeys {
     }
 
     /** Returns the smallest possible key of a row after this name. */
-    ByteString behind(String directory, String name) {
+    ByteString after(String directory, String name) {
         return row(directory, name).concat(NUL);
     }
 

@@ -17,9 +17,9 @@ import java.util.Optional;
 /** Stores rows in etcd, applying changes as transactions. The filer removes expired entries itself. */
 final class EtcdStore implements FilerStore {
     /** etcd allows 128 operations per transaction by default, and one is used for fencing. */
-    private static final int MOST_TOGETHER = 120;
+    private static final int MAX_TXN_OPS = 120;
     /** etcd's default request limit is 1.5 MiB, including the overhead around names and values. */
-    private static final int BYTES_TOGETHER = 1 << 20;
+    private static final int MAX_TXN_BYTES = 1 << 20;
     private static final int MAX_REQUEST_BYTES = 5 << 18;
 
     private final EtcdConnections connections;
@@ -52,10 +52,10 @@ final class EtcdStore implements FilerStore {
     }
 
     @Override
-    public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
+    public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
         RangeRequest range = RangeRequest.newBuilder()
-                .setKey(inclusive ? keys.row(directory, from) : keys.behind(directory, from))
-                .setRangeEnd(keys.end(directory)).setLimit(most).build();
+                .setKey(inclusive ? keys.row(directory, from) : keys.after(directory, from))
+                .setRangeEnd(keys.end(directory)).setLimit(limit).build();
         List<Row> rows = new ArrayList<>();
         for (KeyValue found : connections.call(etcd -> etcd.range(range)).getKvsList()) {
             rows.add(new Row(keys.name(directory, found.getKey()), found.getValue().toByteArray()));
@@ -64,13 +64,13 @@ final class EtcdStore implements FilerStore {
     }
 
     @Override
-    public int mostTogether() {
-        return MOST_TOGETHER;
+    public int maxAtomicChanges() {
+        return MAX_TXN_OPS;
     }
 
     @Override
-    public long mostBytesTogether() {
-        return BYTES_TOGETHER;
+    public long maxAtomicBytes() {
+        return MAX_TXN_BYTES;
     }
 
     @Override
@@ -80,20 +80,20 @@ final class EtcdStore implements FilerStore {
 
     @Override
     public void write(List<RowChange> changes) throws IOException {
-        List<RequestOp> together = new ArrayList<>();
+        List<RequestOp> batch = new ArrayList<>();
         int bytes = 0;
         for (RowChange change : changes) {
             RequestOp step = step(change);
-            boolean isFull = together.size() == MOST_TOGETHER || bytes + step.getSerializedSize() > MAX_REQUEST_BYTES;
-            if (isFull && !together.isEmpty()) {
-                transactions.run(together);
-                together.clear();
+            boolean isFull = batch.size() == MAX_TXN_OPS || bytes + step.getSerializedSize() > MAX_REQUEST_BYTES;
+            if (isFull && !batch.isEmpty()) {
+                transactions.run(batch);
+                batch.clear();
                 bytes = 0;
             }
-            together.add(step);
+            batch.add(step);
             bytes += step.getSerializedSize();
         }
-        if (!together.isEmpty()) transactions.run(together);
+        if (!batch.isEmpty()) transactions.run(batch);
     }
 
     private RequestOp step(RowChange change) {

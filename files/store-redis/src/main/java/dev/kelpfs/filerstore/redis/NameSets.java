@@ -20,11 +20,11 @@ enum NameSets {
         }
 
         @Override
-        List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int most) {
+        List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int limit) {
             byte[] start = new byte[from.length + 1];
             start[0] = (byte) (inclusive ? '[' : '(');
             System.arraycopy(from, 0, start, 1, from.length);
-            return redis.zrangeByLex(set, from.length == 0 ? FIRST : start, LAST, 0, most);
+            return redis.zrangeByLex(set, from.length == 0 ? FIRST : start, LAST, 0, limit);
         }
     },
     /** A plain set, as used by the older {@code [redis]} section. It is read in full for every page. */
@@ -35,10 +35,10 @@ enum NameSets {
         }
 
         @Override
-        List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int most) {
-            int least = inclusive ? 0 : 1;
-            Stream<byte[]> names = redis.smembers(set).stream().filter(name -> Arrays.compareUnsigned(name, from) >= least);
-            return names.sorted(Arrays::compareUnsigned).limit(most).toList();
+        List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int limit) {
+            int minComparison = inclusive ? 0 : 1;
+            Stream<byte[]> names = redis.smembers(set).stream().filter(name -> Arrays.compareUnsigned(name, from) >= minComparison);
+            return names.sorted(Arrays::compareUnsigned).limit(limit).toList();
         }
     };
 
@@ -58,5 +58,5 @@ enum NameSets {
     abstract CommandArguments add(byte[] set, byte[] name);
 
     /** Returns the next names in byte order. */
-    abstract List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int most);
+    abstract List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int limit);
 }

@@ -36,24 +36,24 @@ final class RedisConnections implements AutoCloseable {
     private static final int DEFAULT_READ_MILLIS = 5000;
     private static final int MAX_TIMEOUT_MILLIS = 60_000;
     private static final int MAX_CONNECTIONS = 10_000;
-    private static final int DATABASES = 1 << 20;
+    private static final int MAX_DATABASE = 1 << 20;
     /** How long to retry idempotent calls. After a server restart, every pooled connection fails once. */
-    private static final Duration RETRIES = Duration.ofSeconds(2);
-    private static final int ATTEMPTS_WITHOUT_PAUSE = 3;
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(2);
+    private static final int IMMEDIATE_ATTEMPTS = 3;
     /** The key may have moved to another server in the meantime. */
-    private static final int ATTEMPTS_IN_CLUSTER = 5;
-    private static final long PAUSE_MILLIS = 50;
+    private static final int MAX_CLUSTER_ATTEMPTS = 5;
+    private static final long RETRY_BACKOFF_MILLIS = 50;
 
-    private final String place;
+    private final String description;
     private final ConnectionProvider provider;
     private final UnifiedJedis commands;
     private final boolean isCluster;
 
-    private RedisConnections(String place, ConnectionProvider provider, boolean isCluster) {
-        this.place = place;
+    private RedisConnections(String description, ConnectionProvider provider, boolean isCluster) {
+        this.description = description;
         this.provider = provider;
         this.commands = provider instanceof ClusterConnectionProvider cluster
-                ? new JedisCluster(cluster, ATTEMPTS_IN_CLUSTER, RETRIES) : new UnifiedJedis(provider);
+                ? new JedisCluster(cluster, MAX_CLUSTER_ATTEMPTS, RETRY_TIMEOUT) : new UnifiedJedis(provider);
         this.isCluster = isCluster;
     }
 
@@ -66,12 +66,12 @@ final class RedisConnections implements AutoCloseable {
         pool.setMaxIdle(pool.getMaxTotal());
         pool.setMaxWait(Duration.ofMillis(DEFAULT_READ_MILLIS));
         pool.setJmxEnabled(false);
-        boolean isOne = settings.type().equals("redis") || settings.type().equals("redis2");
-        Set<HostAndPort> servers = addresses(settings, isOne ? "address" : "addresses");
-        String place = "Redis at " + String.join(", ", servers.stream().map(HostAndPort::toString).toList());
+        boolean isStandalone = settings.type().equals("redis") || settings.type().equals("redis2");
+        Set<HostAndPort> servers = addresses(settings, isStandalone ? "address" : "addresses");
+        String description = "Redis at " + String.join(", ", servers.stream().map(HostAndPort::toString).toList());
         try {
             return switch (settings.type()) {
-                case "redis_cluster2" -> new RedisConnections(place, new ClusterConnectionProvider(servers, client, pool), true);
+                case "redis_cluster2" -> new RedisConnections(description, new ClusterConnectionProvider(servers, client, pool), true);
                 case "redis2_sentinel" -> {
                     String master = settings.text("masterName", "");
                     if (master.isEmpty()) throw new ConfigurationException(settings.key("masterName") + " is required");
@@ -79,13 +79,13 @@ final class RedisConnections implements AutoCloseable {
                             client(settings, settings.text("sentinel_username", ""), settings.text("sentinel_password", ""))
                                     .database(0).build();
                     yield new RedisConnections(
-                            "Redis master \"" + master + "\" via sentinels at " + place.substring("Redis at ".length()),
+                            "Redis master \"" + master + "\" via sentinels at " + description.substring("Redis at ".length()),
                             new SentineledConnectionProvider(master, client, pool, servers, sentinels), false);
                 }
-                default -> new RedisConnections(place, new PooledConnectionProvider(servers.iterator().next(), client, pool), false);
+                default -> new RedisConnections(description, new PooledConnectionProvider(servers.iterator().next(), client, pool), false);
             };
         } catch (JedisException failed) {
-            throw new IOException("cannot connect to " + place + ": " + reason(failed), failed);
+            throw new IOException("cannot connect to " + description + ": " + reason(failed), failed);
         }
     }
 
@@ -95,7 +95,7 @@ final class RedisConnections implements AutoCloseable {
         int read = settings.integer("read_timeout_millisecond", 0, 0, MAX_TIMEOUT_MILLIS);
         DefaultJedisClientConfig.Builder client = DefaultJedisClientConfig.builder()
                 .clientName("kelp-filer")
-                .database(settings.integer("database", 0, 0, DATABASES))
+                .database(settings.integer("database", 0, 0, MAX_DATABASE))
                 .connectionTimeoutMillis(dial == 0 ? DEFAULT_DIAL_MILLIS : dial)
                 .socketTimeoutMillis(read == 0 ? DEFAULT_READ_MILLIS : read);
         if (!user.isEmpty()) client.user(user);
@@ -115,8 +115,8 @@ final class RedisConnections implements AutoCloseable {
         Set<HostAndPort> addresses = new LinkedHashSet<>();
         try {
             for (String text : texts.isEmpty() ? List.of("localhost:6379") : texts) addresses.add(HostAndPort.from(text));
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(settings.key(key) + " must be an address such as localhost:6379, got " + texts, wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new ConfigurationException(settings.key(key) + " must be an address such as localhost:6379, got " + texts, invalid);
         }
         return addresses;
     }
@@ -135,32 +135,32 @@ final class RedisConnections implements AutoCloseable {
     }
 
     /** Runs an idempotent call, retrying if a connection fails or the keys have moved to another server. */
-    <T> T repeating(Supplier<T> call) throws IOException {
+    <T> T withRetries(Supplier<T> call) throws IOException {
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
         for (int attempt = 1;; attempt++) {
             try {
                 return call.get();
             } catch (JedisConnectionException | JedisRedirectionException | JedisClusterOperationException broken) {
-                if (ticker.since(start).compareTo(RETRIES) >= 0) throw failure(broken);
-                lookAgain();
-                if (attempt >= ATTEMPTS_WITHOUT_PAUSE) pause(broken);
-            } catch (JedisException refused) {
-                throw failure(refused);
+                if (ticker.since(start).compareTo(RETRY_TIMEOUT) >= 0) throw failure(broken);
+                resetConnections();
+                if (attempt >= IMMEDIATE_ATTEMPTS) pause(broken);
+            } catch (JedisException rejected) {
+                throw failure(rejected);
             }
         }
     }
 
     private void pause(JedisException broken) throws IOException {
         try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(RETRY_BACKOFF_MILLIS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw failure(broken);
         }
     }
 
-    private void lookAgain() {
+    private void resetConnections() {
         if (provider instanceof PooledConnectionProvider pooled) pooled.getPool().clear();
         if (provider instanceof ClusterConnectionProvider cluster) {
             cluster.getNodes().values().forEach(pool -> pool.clear());
@@ -185,12 +185,12 @@ final class RedisConnections implements AutoCloseable {
             return;
         }
         if (!memory.contains("maxmemory_policy:allkeys") || memory.contains("maxmemory:0\r")) return;
-        throw new IOException(place + " evicts arbitrary keys when full, which would lose files. To disable eviction, run CONFIG SET" + " maxmemory-policy noeviction in redis-cli");
+        throw new IOException(description + " evicts arbitrary keys when full, which would lose files. To disable eviction, run CONFIG SET" + " maxmemory-policy noeviction in redis-cli");
     }
 
     IOException failure(JedisException failed) {
         String advice = isFull(failed) ? " Redis is full: raise its maxmemory or delete files (their events still use space for a day)" : "";
-        return new IOException("filer metadata store (" + place + ") failed: " + reason(failed) + advice, failed);
+        return new IOException("filer metadata store (" + description + ") failed: " + reason(failed) + advice, failed);
     }
 
     static boolean isFull(JedisException failed) {
@@ -205,7 +205,7 @@ final class RedisConnections implements AutoCloseable {
 
     @Override
     public String toString() {
-        return place;
+        return description;
     }
 
     @Override

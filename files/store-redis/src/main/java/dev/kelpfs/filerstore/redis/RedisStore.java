@@ -25,10 +25,10 @@ final class RedisStore implements FilerStore {
     /** Redis blocks all other clients during a transaction, so its size is limited. */
     private static final int MAX_KEYS_PER_TRANSACTION = 20_000;
     /** Redis handles one request at a time, so two in flight keep it busy. */
-    private static final int READS_AT_ONCE = 2;
+    private static final int MAX_CONCURRENT_READS = 2;
     private static final int MAX_KEYS_PER_READ = 64;
     /** Removes a name whose value has expired, unless it has since been rewritten. */
-    private static final byte[] FORGET_NAME = """
+    private static final byte[] REMOVE_NAME_SCRIPT = """
             if redis.call('EXISTS', KEYS[1]) == 0 then return redis.call(ARGV[1], KEYS[2], ARGV[2]) end""".getBytes(US_ASCII);
 
     private final RedisConnections connections;
@@ -36,7 +36,7 @@ final class RedisStore implements FilerStore {
     private final NameSets names;
     private final UnlistedDirectories unlisted;
     private final Optional<RedisTransactions> transactions;
-    private final GroupedReads<byte[]> reads = new GroupedReads<>(READS_AT_ONCE, MAX_KEYS_PER_READ, this::getAll);
+    private final GroupedReads<byte[]> reads = new GroupedReads<>(MAX_CONCURRENT_READS, MAX_KEYS_PER_READ, this::getAll);
 
     RedisStore(RedisConnections connections, RedisKeys keys, NameSets names, UnlistedDirectories unlisted) {
         this.connections = connections;
@@ -70,28 +70,28 @@ final class RedisStore implements FilerStore {
     }
 
     private List<Optional<byte[]>> getAll(List<byte[]> keys) throws IOException {
-        if (keys.size() == 1) return connections.repeating(() -> List.of(Optional.ofNullable(connections.commands().get(keys.getFirst()))));
-        return connections.repeating(() -> connections.commands().mget(keys.toArray(byte[][]::new)))
+        if (keys.size() == 1) return connections.withRetries(() -> List.of(Optional.ofNullable(connections.commands().get(keys.getFirst()))));
+        return connections.withRetries(() -> connections.commands().mget(keys.toArray(byte[][]::new)))
                 .stream().map(Optional::ofNullable).toList();
     }
 
     @Override
-    public void requireLists(String directory) throws IOException {
-        unlisted.requireLists(directory);
+    public void requireListableTree(String directory) throws IOException {
+        unlisted.requireListableTree(directory);
     }
 
     @Override
-    public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
-        unlisted.requireList(directory);
+    public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
+        unlisted.requireListable(directory);
         List<Row> rows = new ArrayList<>();
         byte[] set = keys.names(directory);
         byte[] next = from.getBytes(UTF_8);
         boolean included = inclusive;
-        while (rows.size() < most) {
-            int wanted = most - rows.size();
+        while (rows.size() < limit) {
+            int wanted = limit - rows.size();
             byte[] start = next;
             boolean includesStart = included;
-            List<byte[]> found = connections.repeating(() -> names.next(connections.commands(), set, start, includesStart, wanted));
+            List<byte[]> found = connections.withRetries(() -> names.next(connections.commands(), set, start, includesStart, wanted));
             addRows(directory, found, rows);
             if (found.size() < wanted) break;
             next = found.getLast();
@@ -104,12 +104,12 @@ final class RedisStore implements FilerStore {
         if (found.isEmpty()) return;
         List<String> texts = found.stream().map(name -> new String(name, UTF_8)).toList();
         List<byte[]> values = connections.isCluster() ? valuesInCluster(directory, texts)
-                : connections.repeating(() -> connections.commands().mget(texts.stream().map(name -> keys.row(directory, name))
+                : connections.withRetries(() -> connections.commands().mget(texts.stream().map(name -> keys.row(directory, name))
                         .toArray(byte[][]::new)));
         for (int i = 0; i < values.size(); i++) {
             byte[] value = values.get(i);
             if (value != null) rows.add(new Row(texts.get(i), value));
-            else forget(directory, texts.get(i), found.get(i));
+            else removeExpiredName(directory, texts.get(i), found.get(i));
         }
     }
 
@@ -126,9 +126,9 @@ final class RedisStore implements FilerStore {
      * @return their replies
      */
     private List<Object> inCluster(List<CommandArguments> commands) throws IOException {
-        return connections.repeating(() -> {
+        return connections.withRetries(() -> {
             try {
-                return together(commands);
+                return pipelined(commands);
             } catch (RuntimeException failed) {
                 // The pipeline does not follow migrating keys, and can fail with any exception if a connection is lost.
                 return commands.stream().map(command -> connections.commands().executeCommand(command)).toList();
@@ -136,28 +136,28 @@ final class RedisStore implements FilerStore {
         });
     }
 
-    private List<Object> together(List<CommandArguments> commands) {
-        List<Response<Object>> answers = new ArrayList<>();
+    private List<Object> pipelined(List<CommandArguments> commands) {
+        List<Response<Object>> replies = new ArrayList<>();
         try (AbstractPipeline pipeline = connections.commands().pipelined()) {
-            for (CommandArguments command : commands) answers.add(pipeline.sendCommand(command));
+            for (CommandArguments command : commands) replies.add(pipeline.sendCommand(command));
             pipeline.sync();
         }
-        return answers.stream().map(Response::get).toList();
+        return replies.stream().map(Response::get).toList();
     }
 
     /**
      * Removes the name of an expired row. In Redis Cluster the two keys are on different servers, so the name remains
      * until it is rewritten or deleted.
      */
-    private void forget(String directory, String name, byte[] member) throws IOException {
+    private void removeExpiredName(String directory, String name, byte[] member) throws IOException {
         if (connections.isCluster()) return;
         List<byte[]> places = List.of(keys.row(directory, name), keys.names(directory));
         List<byte[]> arguments = List.of(names.remove().getRaw(), member);
-        connections.repeating(() -> Optional.ofNullable(connections.commands().eval(FORGET_NAME, places, arguments)));
+        connections.withRetries(() -> Optional.ofNullable(connections.commands().eval(REMOVE_NAME_SCRIPT, places, arguments)));
     }
 
     @Override
-    public int mostTogether() {
+    public int maxAtomicChanges() {
         return transactions.isPresent() ? MAX_KEYS_PER_TRANSACTION : 1;
     }
 
@@ -173,9 +173,9 @@ final class RedisStore implements FilerStore {
         if (transactions.isPresent()) {
             // Otherwise a full server could never be emptied, because the filer writes internal records with every
             // delete.
-            boolean isNeeded = changes.stream().noneMatch(change -> change instanceof RowChange.Put put && put.directory().startsWith("/"));
+            boolean allowOom = changes.stream().noneMatch(change -> change instanceof RowChange.Put put && put.directory().startsWith("/"));
             for (int from = 0; from < commands.size(); from += MAX_KEYS_PER_TRANSACTION * 2) {
-                transactions.get().run(commands.subList(from, Math.min(commands.size(), from + MAX_KEYS_PER_TRANSACTION * 2)), isNeeded);
+                transactions.get().run(commands.subList(from, Math.min(commands.size(), from + MAX_KEYS_PER_TRANSACTION * 2)), allowOom);
             }
             return;
         }
@@ -203,7 +203,7 @@ final class RedisStore implements FilerStore {
             case RowChange.Clear clear -> {
                 byte[] set = keys.names(clear.directory());
                 List<byte[]> members =
-                        connections.repeating(() -> names.next(connections.commands(), set, new byte[0], false, Integer.MAX_VALUE));
+                        connections.withRetries(() -> names.next(connections.commands(), set, new byte[0], false, Integer.MAX_VALUE));
                 for (byte[] name : members) {
                     commands.add(new ClusterCommandArguments(Command.DEL).key(keys.row(clear.directory(), new String(name, UTF_8))));
                 }

@@ -33,7 +33,7 @@ final class RedisTransactions {
      * are the expected owner (or empty), then each command's word count followed by its words. Requires Redis 7 or
      * later.
      */
-    private static final byte[] BEYOND_MEMORY = """
+    private static final byte[] ALLOW_OOM_SCRIPT = """
             #!lua flags=allow-oom
             if ARGV[1] ~= '' and redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
             local at = 2
@@ -43,9 +43,9 @@ final class RedisTransactions {
               at = at + words + 1
             end
             return 1""".getBytes(US_ASCII);
-    private static final byte[] ANYBODY = {};
+    private static final byte[] ANY_OWNER = {};
     /** How long a connection that just responded is assumed healthy. No server restarts faster than this. */
-    private static final Duration FRESH = Duration.ofMillis(10);
+    private static final Duration ASSUME_HEALTHY_FOR = Duration.ofMillis(10);
 
     private final RedisConnections connections;
     private final Ticker ticker = Ticker.system();
@@ -73,8 +73,8 @@ final class RedisTransactions {
     }
 
     private void begin() throws IOException {
-        previous = connections.repeating(() -> Optional.ofNullable(connections.commands().get(ownerKey)));
-        connections.repeating(() -> {
+        previous = connections.withRetries(() -> Optional.ofNullable(connections.commands().get(ownerKey)));
+        connections.withRetries(() -> {
             try (Connection connection = connections.connection()) {
                 takeOver(connection);
                 return owner;
@@ -85,14 +85,14 @@ final class RedisTransactions {
 
     private void takeOver(Connection connection) {
         try {
-            ask(connection, setOwner());
-        } catch (JedisDataException refused) {
-            if (!RedisConnections.isFull(refused)) throw refused;
-            ask(connection, beyondMemory(ANYBODY, List.of(setOwner())));
+            execute(connection, setOwner());
+        } catch (JedisDataException rejected) {
+            if (!RedisConnections.isFull(rejected)) throw rejected;
+            execute(connection, allowOomScript(ANY_OWNER, List.of(setOwner())));
         }
     }
 
-    private static Object ask(Connection connection, CommandArguments command) {
+    private static Object execute(Connection connection, CommandArguments command) {
         connection.sendCommand(command);
         return connection.getOne();
     }
@@ -101,8 +101,8 @@ final class RedisTransactions {
         return new CommandArguments(Command.SET).key(ownerKey).add(owner);
     }
 
-    private CommandArguments beyondMemory(byte[] expectedOwner, List<CommandArguments> commands) {
-        CommandArguments script = new CommandArguments(Command.EVAL).add(BEYOND_MEMORY).add(1).key(ownerKey).add(expectedOwner);
+    private CommandArguments allowOomScript(byte[] expectedOwner, List<CommandArguments> commands) {
+        CommandArguments script = new CommandArguments(Command.EVAL).add(ALLOW_OOM_SCRIPT).add(1).key(ownerKey).add(expectedOwner);
         for (CommandArguments command : commands) {
             script.add(command.size());
             for (Rawable word : command) script.add(word.getRaw());
@@ -116,18 +116,18 @@ final class RedisTransactions {
      * @param allowOom whether to apply them even if the server is full
      * @throws IOException on failure; the outcome is then unknown, but the changes are never partially applied
      */
-    void run(List<CommandArguments> commands, boolean isNeeded) throws IOException {
+    void run(List<CommandArguments> commands, boolean allowOom) throws IOException {
         if (!hasBegun) begin();
         List<CommandArguments> all = new ArrayList<>(List.of(setOwner()));
         all.addAll(commands);
         try {
             run(all);
         } catch (JedisException failed) {
-            if (!isNeeded || !RedisConnections.isFull(failed)) throw connections.failure(failed);
+            if (!allowOom || !RedisConnections.isFull(failed)) throw connections.failure(failed);
             try {
-                runBeyondMemory(commands);
-            } catch (JedisException refused) {
-                failed.addSuppressed(refused);
+                runAllowingOom(commands);
+            } catch (JedisException rejected) {
+                failed.addSuppressed(rejected);
                 throw connections.failure(failed);
             }
         }
@@ -137,9 +137,9 @@ final class RedisTransactions {
      * Runs the commands as a script. A full server rejects every command in a transaction, even deletes, but accepts
      * the script.
      */
-    private void runBeyondMemory(List<CommandArguments> commands) {
+    private void runAllowingOom(List<CommandArguments> commands) {
         try (Connection connection = connections.connection()) {
-            if (ask(connection, beyondMemory(owner, commands)).equals(0L)) throw lost();
+            if (execute(connection, allowOomScript(owner, commands)).equals(0L)) throw fenced();
         } catch (JedisConnectionException unknown) {
             // Change the owner id, so that the script fails if it arrives late, after other transactions.
             previous = Optional.of(owner);
@@ -157,16 +157,16 @@ final class RedisTransactions {
             connection.sendCommand(Command.EXEC);
             // Saves a round trip in the next transaction.
             watch(connection);
-            List<Object> answers = connection.getMany(commands.size() + 4);
-            List<Object> made = answers.subList(0, commands.size() + 2);
-            for (Object answer : made) {
-                if (answer instanceof JedisDataException refused) throw refused;
+            List<Object> replies = connection.getMany(commands.size() + 4);
+            List<Object> transactionReplies = replies.subList(0, commands.size() + 2);
+            for (Object reply : transactionReplies) {
+                if (reply instanceof JedisDataException rejected) throw rejected;
             }
-            if (made.getLast() == null) throw lost();
-            for (Object result : (List<?>) made.getLast()) {
-                if (result instanceof JedisDataException refused) throw refused;
+            if (transactionReplies.getLast() == null) throw fenced();
+            for (Object result : (List<?>) transactionReplies.getLast()) {
+                if (result instanceof JedisDataException rejected) throw rejected;
             }
-            isReady = isOwner(answers.getLast());
+            isReady = isOwner(replies.getLast());
         } finally {
             if (isReady) {
                 ready = connection;
@@ -184,7 +184,7 @@ final class RedisTransactions {
         Connection last = ready;
         ready = null;
         if (last != null) {
-            if (ticker.since(readyNanos).compareTo(FRESH) < 0) return last;
+            if (ticker.since(readyNanos).compareTo(ASSUME_HEALTHY_FOR) < 0) return last;
             try {
                 if (isOwner(last)) return last;
             } catch (JedisException broken) {
@@ -193,7 +193,7 @@ final class RedisTransactions {
             drop(last);
         }
         // Nothing is sent until the key is watched, so it is safe to retry on another connection until then.
-        return connections.repeating(this::watching);
+        return connections.withRetries(this::watching);
     }
 
     /** Discards a connection, so that one watching the key is never returned to the pool. */
@@ -211,18 +211,18 @@ final class RedisTransactions {
             throw failed;
         }
         drop(connection);
-        throw lost();
+        throw fenced();
     }
 
     private boolean isOwner(Connection connection) {
         watch(connection);
         Object now = connection.getMany(2).getLast();
-        if (now instanceof JedisDataException refused) throw refused;
+        if (now instanceof JedisDataException rejected) throw rejected;
         if (isOwner(now)) return true;
         boolean isRestored = now == null || (previous.isPresent() && now instanceof byte[] found && Arrays.equals(found, previous.get()));
         if (!isRestored) return false;
         takeOver(connection);
-        ask(connection, new CommandArguments(Command.UNWATCH));
+        execute(connection, new CommandArguments(Command.UNWATCH));
         return isOwner(connection);
     }
 
@@ -241,7 +241,7 @@ final class RedisTransactions {
         ready = null;
     }
 
-    private static JedisDataException lost() {
+    private static JedisDataException fenced() {
         return new JedisDataException("fenced: another filer is now writing to this database; stop one of the two");
     }
 }

@@ -17,7 +17,7 @@ record DataSourceName(String user, String password, String host, int port, Strin
     private static final Pattern FORM = Pattern.compile("(?:(.*)@)?(?:tcp)?(?:\\((.*)\\))?/([^/?]*)(?:\\?(.*))?");
     private static final Pattern TLS = Pattern.compile("(?:^|&)tls=([^&]*)");
     private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})$");
-    private static final int USUAL_PORT = 3306;
+    private static final int DEFAULT_PORT = 3306;
 
     /** Parses a DSN. Errors do not show the invalid part, because the DSN contains a password. */
     static DataSourceName parse(String text) throws ConfigurationException {
@@ -33,7 +33,7 @@ record DataSourceName(String user, String password, String host, int port, Strin
         Matcher tls = TLS.matcher(Optional.ofNullable(form.group(4)).orElse(""));
         return new DataSourceName(
                 colon < 0 ? account : account.substring(0, colon), colon < 0 ? "" : account.substring(colon + 1),
-                hasPort ? address.substring(0, port.start()) : address, hasPort ? Integer.parseInt(port.group(1)) : USUAL_PORT,
+                hasPort ? address.substring(0, port.start()) : address, hasPort ? Integer.parseInt(port.group(1)) : DEFAULT_PORT,
                 form.group(3), tls.find() ? tls.group(1) : "");
     }
 }

@@ -15,8 +15,8 @@ import java.util.Map;
  * @param options driver options, kept out of the URL because not every driver decodes escapes there
  * @param description a human-readable description
  */
-record SqlAddress(String url, String user, String password, Map<String, String> options, String place) {
-    private static final int MOST_PORTS = 65535;
+record SqlAddress(String url, String user, String password, Map<String, String> options, String description) {
+    private static final int MAX_PORT = 65535;
 
     /** Returns the file of an SQLite database. */
     static String sqliteFile(StoreSettings settings) throws ConfigurationException {
@@ -33,7 +33,7 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
         String dsn = isPostgres ? "" : settings.text("dsn", "");
         DataSourceName name = !dsn.isEmpty() ? DataSourceName.parse(dsn) : new DataSourceName(
                 settings.text("username", ""), settings.text("password", ""), settings.text("hostname", "localhost"),
-                settings.integer("port", isPostgres ? 5432 : 3306, 1, MOST_PORTS), settings.text("database", ""), "");
+                settings.integer("port", isPostgres ? 5432 : 3306, 1, MAX_PORT), settings.text("database", ""), "");
         String host = name.host() + ":" + name.port();
         String database = name.database();
         Map<String, String> options = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
             options.put("connectTimeout", "5");
             options.put("socketTimeout", "30");
         } else {
-            settings.refuse("client_crt", "client certificates cannot be used with this database");
+            settings.rejectUnsupported("client_crt", "client certificates cannot be used with this database");
             boolean isEncrypted = settings.flag("enable_tls", false) || (!name.tls().isEmpty() && !name.tls().equals("false"));
             boolean trustsAll = settings.flag("tls_insecure_skip_verify", false) || name.tls().equals("skip-verify");
             options.put("sslMode", !isEncrypted ? "" : trustsAll ? "trust" : "verify-full");

@@ -31,9 +31,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * the start of the key in Base64, and its name is the rest. Source: docs/protocol/filer.md, Stored entries.
  */
 final class SqlStore implements FilerStore {
-    private static final int MOST_TOGETHER = 50_000;
+    private static final int MAX_TRANSACTION_CHANGES = 50_000;
     private static final int KEY_BYTES_IN_DIRECTORY = 8;
-    private static final int READS_AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_READS = 4;
     private static final int MAX_ROWS_PER_READ = 64;
 
     private final HikariDataSource connections;
@@ -41,10 +41,10 @@ final class SqlStore implements FilerStore {
     private final Dialect dialect;
     private final Tables tables;
     /** Batchers for single-row reads, by table. */
-    private final Map<String, GroupedReads<RowPlace>> reads = new ConcurrentHashMap<>();
+    private final Map<String, GroupedReads<RowAddress>> reads = new ConcurrentHashMap<>();
 
     /** The key of a row in a table. */
-    private record RowPlace(long hash, String directory, String name) {}
+    private record RowAddress(long hash, String directory, String name) {}
 
     private SqlStore(HikariDataSource connections, String place, Dialect dialect, Tables tables) {
         this.connections = connections;
@@ -57,7 +57,7 @@ final class SqlStore implements FilerStore {
     static SqlStore open(HikariDataSource connections, String place, Tables tables) throws IOException {
         SqlStore store = new SqlStore(connections, place, tables.dialect(), tables);
         try {
-            store.using(connection -> store.tables.make(connection, Tables.MAIN));
+            store.withConnection(connection -> store.tables.findOrCreate(connection, Tables.MAIN));
             return store;
         } catch (IOException | RuntimeException failed) {
             connections.close();
@@ -69,7 +69,7 @@ final class SqlStore implements FilerStore {
         T run(Connection connection) throws SQLException;
     }
 
-    private <T> T using(Call<T> call) throws IOException {
+    private <T> T withConnection(Call<T> call) throws IOException {
         try (Connection connection = connections.getConnection()) {
             return call.run(connection);
         } catch (SQLException failed) {
@@ -89,7 +89,7 @@ final class SqlStore implements FilerStore {
         if (dialect != Dialect.POSTGRES || from.size() != 1) return FilerStore.super.findAll(rows);
         return reads(from.getFirst()).readAll(rows.stream().map(row -> {
             String directory = tables.place(row.directory()).directory();
-            return new RowPlace(hash(directory), directory, row.name());
+            return new RowAddress(hash(directory), directory, row.name());
         }).toList());
     }
 
@@ -99,22 +99,22 @@ final class SqlStore implements FilerStore {
     }
 
     private Optional<byte[]> find(String table, long hash, String directory, String name) throws IOException {
-        RowPlace row = new RowPlace(hash, directory, name);
+        RowAddress row = new RowAddress(hash, directory, name);
         return dialect == Dialect.POSTGRES ? reads(table).read(row) : find(table, row);
     }
 
-    private GroupedReads<RowPlace> reads(String table) {
-        return reads.computeIfAbsent(table, first -> new GroupedReads<>(READS_AT_ONCE, MAX_ROWS_PER_READ,
+    private GroupedReads<RowAddress> reads(String table) {
+        return reads.computeIfAbsent(table, first -> new GroupedReads<>(MAX_CONCURRENT_READS, MAX_ROWS_PER_READ,
                 rows -> rows.size() == 1 ? List.of(find(table, rows.getFirst())) : findAll(table, rows)));
     }
 
-    private List<Optional<byte[]>> findAll(String table, List<RowPlace> rows) throws IOException {
-        return using(connection -> {
+    private List<Optional<byte[]>> findAll(String table, List<RowAddress> rows) throws IOException {
+        return withConnection(connection -> {
             if (tables.find(connection, table).isEmpty()) return rows.stream().map(row -> Optional.<byte[]>empty()).toList();
             try (PreparedStatement statement = connection.prepareStatement(dialect.findAll(table))) {
-                statement.setArray(1, connection.createArrayOf("bigint", rows.stream().map(RowPlace::hash).toArray()));
-                statement.setArray(2, connection.createArrayOf("text", rows.stream().map(RowPlace::name).toArray()));
-                statement.setArray(3, connection.createArrayOf("text", rows.stream().map(RowPlace::directory).toArray()));
+                statement.setArray(1, connection.createArrayOf("bigint", rows.stream().map(RowAddress::hash).toArray()));
+                statement.setArray(2, connection.createArrayOf("text", rows.stream().map(RowAddress::name).toArray()));
+                statement.setArray(3, connection.createArrayOf("text", rows.stream().map(RowAddress::directory).toArray()));
                 List<Optional<byte[]>> found = new ArrayList<>();
                 try (ResultSet values = statement.executeQuery()) {
                     while (values.next()) found.add(Optional.ofNullable(values.getBytes(1)));
@@ -124,8 +124,8 @@ final class SqlStore implements FilerStore {
         });
     }
 
-    private Optional<byte[]> find(String table, RowPlace row) throws IOException {
-        return using(connection -> {
+    private Optional<byte[]> find(String table, RowAddress row) throws IOException {
+        return withConnection(connection -> {
             if (tables.find(connection, table).isEmpty()) return Optional.empty();
             String query = "SELECT name, meta FROM " + dialect.quoted(table) + " WHERE dirhash = ? AND name = ? AND directory = ?";
             try (PreparedStatement statement = connection.prepareStatement(query)) {
@@ -138,14 +138,14 @@ final class SqlStore implements FilerStore {
     }
 
     @Override
-    public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
+    public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
         Tables.Place at = tables.place(directory);
-        return using(connection -> {
+        return withConnection(connection -> {
             Optional<Tables.Table> table = tables.find(connection, at.table());
             if (table.isEmpty()) return List.of();
             String name = table.get().isOrdered() ? "name" : "name COLLATE \"C\"";
             String query = "SELECT name, meta FROM " + dialect.quoted(at.table()) + " WHERE dirhash = ? AND " + name
-                    + (inclusive ? " >= ?" : " > ?") + " AND directory = ? ORDER BY " + name + " LIMIT " + most;
+                    + (inclusive ? " >= ?" : " > ?") + " AND directory = ? ORDER BY " + name + " LIMIT " + limit;
             try (PreparedStatement statement = connection.prepareStatement(query)) {
                 bind(statement, hash(at.directory()), from, at.directory());
                 List<Row> found = new ArrayList<>();
@@ -158,13 +158,13 @@ final class SqlStore implements FilerStore {
     }
 
     @Override
-    public int mostTogether() {
-        return MOST_TOGETHER;
+    public int maxAtomicChanges() {
+        return MAX_TRANSACTION_CHANGES;
     }
 
     @Override
     public void write(List<RowChange> changes) throws IOException {
-        using(connection -> {
+        withConnection(connection -> {
             Map<String, List<Object[]>> statements = new LinkedHashMap<>();
             Set<String> deletedBuckets = new LinkedHashSet<>();
             for (RowChange change : changes) {
@@ -205,7 +205,7 @@ final class SqlStore implements FilerStore {
         switch (change) {
             case RowChange.Put put -> {
                 Tables.Place at = tables.place(put.directory());
-                requireName(tables.make(connection, at.table()), put.name());
+                requireName(tables.findOrCreate(connection, at.table()), put.name());
                 statements.computeIfAbsent(dialect.put(at.table()), missing -> new ArrayList<>())
                         .add(new Object[] {hash(at.directory()), put.name(), at.directory(), put.value()});
             }

@@ -16,9 +16,9 @@ import java.util.Set;
  * sections. SQLite and the variants ending in 2 use one table per bucket.
  */
 public final class SqlStoreProvider implements FilerStoreProvider {
-    private static final long CONNECT_MILLIS = 5000;
-    private static final int LONGEST_LIFE_SECONDS = 1 << 20;
-    private static final int MOST_CONNECTIONS = 10_000;
+    private static final long CONNECT_TIMEOUT_MILLIS = 5000;
+    private static final int MAX_LIFETIME_SECONDS = 1 << 20;
+    private static final int MAX_CONNECTIONS = 10_000;
 
     @Override
     public Set<String> types() {
@@ -35,14 +35,14 @@ public final class SqlStoreProvider implements FilerStoreProvider {
         config.setJdbcUrl(address.url());
         address.options().forEach(config::addDataSourceProperty);
         config.setDriverClassName(dialect.driver());
-        config.setConnectionTimeout(CONNECT_MILLIS);
+        config.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
         if (dialect != Dialect.SQLITE) {
             config.setUsername(address.user());
             config.setPassword(address.password());
-            int most = settings.integer("connection_max_open", 50, 0, MOST_CONNECTIONS);
-            config.setMaximumPoolSize(most == 0 ? 50 : most);
-            config.setMinimumIdle(Math.min(config.getMaximumPoolSize(), settings.integer("connection_max_idle", 2, 0, MOST_CONNECTIONS)));
-            config.setMaxLifetime(1000L * Math.max(30, settings.integer("connection_max_lifetime_seconds", 300, 0, LONGEST_LIFE_SECONDS)));
+            int maxOpen = settings.integer("connection_max_open", 50, 0, MAX_CONNECTIONS);
+            config.setMaximumPoolSize(maxOpen == 0 ? 50 : maxOpen);
+            config.setMinimumIdle(Math.min(config.getMaximumPoolSize(), settings.integer("connection_max_idle", 2, 0, MAX_CONNECTIONS)));
+            config.setMaxLifetime(1000L * Math.max(30, settings.integer("connection_max_lifetime_seconds", 300, 0, MAX_LIFETIME_SECONDS)));
         } else {
             config.setMaximumPoolSize(1);
             config.setConnectionInitSql("PRAGMA busy_timeout = 5000");
@@ -52,10 +52,10 @@ public final class SqlStoreProvider implements FilerStoreProvider {
             HikariDataSource connections = new HikariDataSource(config);
             boolean hasBucketTables = !settings.type().equals("postgres") && !settings.type().equals("mysql");
             String buckets = hasBucketTables ? settings.configuration().text("filer.options.buckets_folder", "/buckets") : "";
-            return SqlStore.open(connections, address.place(), new Tables(dialect, buckets, settings.text("createTable", "")));
+            return SqlStore.open(connections, address.description(), new Tables(dialect, buckets, settings.text("createTable", "")));
         } catch (PoolInitializationException failed) {
             Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-            throw new IOException("cannot connect to " + address.place() + ": " + cause.getMessage(), failed);
+            throw new IOException("cannot connect to " + address.description() + ": " + cause.getMessage(), failed);
         }
     }
 

@@ -84,7 +84,7 @@ final class Tables {
         return found;
     }
 
-    Table make(Connection connection, String name) throws SQLException {
+    Table findOrCreate(Connection connection, String name) throws SQLException {
         Optional<Table> found = find(connection, name);
         if (found.isPresent()) return found.get();
         // MariaDB has the first collation, and MySQL 8.0.17 or later the second. Without either, names cannot end in

@@ -8,7 +8,7 @@ import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.identity.provider.ProviderTokens;
 import dev.kelpfs.identity.stored.IamFiles;
-import dev.kelpfs.identity.stored.NewKeys;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -20,13 +20,13 @@ import java.util.function.Function;
 /** The IAM and STS actions of one account, keyed by action name. Thread-safe. */
 final class AccountActions {
     private final IamFiles files;
-    private final Map<String, Action> ofIam;
-    private final Map<String, Action> ofSts;
+    private final Map<String, Action> iamActions;
+    private final Map<String, Action> stsActions;
 
     /** Runs an action that has already been authorized. */
     @FunctionalInterface
     interface Action {
-        void run(Call call, ResponseDocument answer) throws IOException;
+        void run(Call call, ResponseDocument response) throws IOException;
     }
 
     /**
@@ -35,37 +35,37 @@ final class AccountActions {
      * @param kinds see {@link IamApi}
      * @param tokens see {@link IamApi}
      */
-    record Common(
-            StoredIdentities identities, InstantSource clock, NewKeys newKeys, Function<String, Optional<ActionKind>> kinds,
+    record Dependencies(
+            StoredIdentities identities, InstantSource clock, CredentialGenerator newKeys, Function<String, Optional<ActionKind>> kinds,
             ProviderTokens tokens) {}
 
-    AccountActions(IamFiles files, Common common) {
+    AccountActions(IamFiles files, Dependencies dependencies) {
         this.files = files;
-        StoredIdentities identities = common.identities;
-        Users users = new Users(files, identities, common.newKeys, common.clock);
+        StoredIdentities identities = dependencies.identities;
+        Users users = new Users(files, identities, dependencies.newKeys, dependencies.clock);
         Map<String, Action> all = new HashMap<>(
-                ofUsers(users, new AccessKeys(files, users, identities, common.newKeys, common.clock)));
-        Groups groups = new Groups(files, users, common.newKeys, common.clock);
-        ManagedPolicies policies = new ManagedPolicies(files, common.newKeys, common.clock);
-        Roles roles = new Roles(files, identities, common.newKeys, common.clock);
-        all.putAll(ofGroups(groups));
-        all.putAll(ofPolicies(policies));
-        all.putAll(ofRoles(roles));
-        all.putAll(ofHolders("User", HeldPolicies.users(files)));
-        all.putAll(ofHolders("Group", HeldPolicies.groups(files)));
-        all.putAll(ofHolders("Role", HeldPolicies.roles(files)));
-        all.putAll(ofAbsent());
-        Simulation simulation = new Simulation(identities, common.kinds, files.account());
-        all.put("SimulatePrincipalPolicy", simulation::ofPrincipal);
-        all.put("SimulateCustomPolicy", simulation::ofPolicies);
+                userActions(users, new AccessKeys(files, users, identities, dependencies.newKeys, dependencies.clock)));
+        Groups groups = new Groups(files, users, dependencies.newKeys, dependencies.clock);
+        ManagedPolicies policies = new ManagedPolicies(files, dependencies.newKeys, dependencies.clock);
+        Roles roles = new Roles(files, identities, dependencies.newKeys, dependencies.clock);
+        all.putAll(groupActions(groups));
+        all.putAll(policyActions(policies));
+        all.putAll(roleActions(roles));
+        all.putAll(holderActions("User", HeldPolicies.users(files)));
+        all.putAll(holderActions("Group", HeldPolicies.groups(files)));
+        all.putAll(holderActions("Role", HeldPolicies.roles(files)));
+        all.putAll(stubActions());
+        Simulation simulation = new Simulation(identities, dependencies.kinds, files.account());
+        all.put("SimulatePrincipalPolicy", simulation::simulatePrincipal);
+        all.put("SimulateCustomPolicy", simulation::simulatePolicies);
         all.put("GetAccountSummary", new AccountSummary(files)::get);
         all.put("GetAccountAuthorizationDetails", new AccountDetails(files, users, groups, roles, policies)::get);
-        Sessions sessions = new Sessions(identities, common.clock);
-        Providers providers = new Providers(files, common.clock);
-        all.putAll(ofProviders(providers));
-        ofIam = Map.copyOf(all);
-        WebIdentities web = new WebIdentities(sessions, providers, common.tokens);
-        ofSts = Map.ofEntries(
+        Sessions sessions = new Sessions(identities, dependencies.clock);
+        Providers providers = new Providers(files, dependencies.clock);
+        all.putAll(providerActions(providers));
+        iamActions = Map.copyOf(all);
+        WebIdentities web = new WebIdentities(sessions, providers, dependencies.tokens);
+        stsActions = Map.ofEntries(
                 entry("GetCallerIdentity", sessions::callerIdentity),
                 entry("AssumeRole", sessions::assumeRole),
                 entry("AssumeRoleWithWebIdentity", web::assumeRole),
@@ -74,26 +74,26 @@ final class AccountActions {
     }
 
     Optional<Action> find(Service service, String name) {
-        return Optional.ofNullable((service == Service.IAM ? ofIam : ofSts).get(name));
+        return Optional.ofNullable((service == Service.IAM ? iamActions : stsActions).get(name));
     }
 
     IamFiles files() {
         return files;
     }
 
-    private static Map<String, Action> ofAbsent() {
+    private static Map<String, Action> stubActions() {
         return Map.ofEntries(
-                entry("ListMFADevices", (call, answer) -> Absent.list(answer, "MFADevices")),
-                entry("ListVirtualMFADevices", (call, answer) -> Absent.list(answer, "VirtualMFADevices")),
-                entry("ListSSHPublicKeys", (call, answer) -> Absent.list(answer, "SSHPublicKeys")),
-                entry("ListSigningCertificates", (call, answer) -> Absent.list(answer, "Certificates")),
-                entry("ListServiceSpecificCredentials", (call, answer) -> Absent.list(answer, "ServiceSpecificCredentials")),
-                entry("ListInstanceProfilesForRole", (call, answer) -> Absent.list(answer, "InstanceProfiles")),
-                entry("ListAccountAliases", (call, answer) -> Absent.list(answer, "AccountAliases")),
-                entry("GetLoginProfile", Absent::loginProfile), entry("DeleteLoginProfile", Absent::loginProfile));
+                entry("ListMFADevices", (call, response) -> UnsupportedFeatures.list(response, "MFADevices")),
+                entry("ListVirtualMFADevices", (call, response) -> UnsupportedFeatures.list(response, "VirtualMFADevices")),
+                entry("ListSSHPublicKeys", (call, response) -> UnsupportedFeatures.list(response, "SSHPublicKeys")),
+                entry("ListSigningCertificates", (call, response) -> UnsupportedFeatures.list(response, "Certificates")),
+                entry("ListServiceSpecificCredentials", (call, response) -> UnsupportedFeatures.list(response, "ServiceSpecificCredentials")),
+                entry("ListInstanceProfilesForRole", (call, response) -> UnsupportedFeatures.list(response, "InstanceProfiles")),
+                entry("ListAccountAliases", (call, response) -> UnsupportedFeatures.list(response, "AccountAliases")),
+                entry("GetLoginProfile", UnsupportedFeatures::loginProfile), entry("DeleteLoginProfile", UnsupportedFeatures::loginProfile));
     }
 
-    private static Map<String, Action> ofUsers(Users users, AccessKeys keys) {
+    private static Map<String, Action> userActions(Users users, AccessKeys keys) {
         return Map.ofEntries(
                 entry("CreateUser", users::create), entry("GetUser", users::get), entry("UpdateUser", users::update),
                 entry("DeleteUser", users::delete), entry("ListUsers", users::list), entry("TagUser", users::tag),
@@ -103,14 +103,14 @@ final class AccountActions {
                 entry("DeleteAccessKey", keys::delete));
     }
 
-    private static Map<String, Action> ofGroups(Groups groups) {
+    private static Map<String, Action> groupActions(Groups groups) {
         return Map.ofEntries(
                 entry("CreateGroup", groups::create), entry("GetGroup", groups::get), entry("UpdateGroup", groups::update),
                 entry("DeleteGroup", groups::delete), entry("ListGroups", groups::list), entry("AddUserToGroup", groups::add),
-                entry("RemoveUserFromGroup", groups::remove), entry("ListGroupsForUser", groups::listOfUser));
+                entry("RemoveUserFromGroup", groups::remove), entry("ListGroupsForUser", groups::listForUser));
     }
 
-    private static Map<String, Action> ofPolicies(ManagedPolicies policies) {
+    private static Map<String, Action> policyActions(ManagedPolicies policies) {
         return Map.ofEntries(
                 entry("CreatePolicy", policies::create), entry("GetPolicy", policies::get), entry("ListPolicies", policies::list),
                 entry("DeletePolicy", policies::delete), entry("ListEntitiesForPolicy", policies::entities),
@@ -119,7 +119,7 @@ final class AccountActions {
                 entry("SetDefaultPolicyVersion", policies::setDefaultVersion));
     }
 
-    private static Map<String, Action> ofProviders(Providers providers) {
+    private static Map<String, Action> providerActions(Providers providers) {
         return Map.ofEntries(
                 entry("CreateOpenIDConnectProvider", providers::create), entry("GetOpenIDConnectProvider", providers::get),
                 entry("ListOpenIDConnectProviders", providers::list), entry("DeleteOpenIDConnectProvider", providers::delete),
@@ -130,7 +130,7 @@ final class AccountActions {
                 entry("ListOpenIDConnectProviderTags", providers::tags));
     }
 
-    private static Map<String, Action> ofRoles(Roles roles) {
+    private static Map<String, Action> roleActions(Roles roles) {
         return Map.ofEntries(
                 entry("CreateRole", roles::create), entry("GetRole", roles::get), entry("ListRoles", roles::list),
                 entry("UpdateRole", roles::update), entry("UpdateRoleDescription", roles::updateDescription),
@@ -138,11 +138,11 @@ final class AccountActions {
                 entry("UntagRole", roles::untag), entry("ListRoleTags", roles::tags));
     }
 
-    private static Map<String, Action> ofHolders(String word, HeldPolicies<? extends Message> policies) {
+    private static Map<String, Action> holderActions(String entityType, HeldPolicies<? extends Message> policies) {
         return Map.ofEntries(
-                entry("Attach" + word + "Policy", policies::attach), entry("Detach" + word + "Policy", policies::detach),
-                entry("ListAttached" + word + "Policies", policies::listAttached), entry("Put" + word + "Policy", policies::put),
-                entry("Get" + word + "Policy", policies::get), entry("Delete" + word + "Policy", policies::delete),
-                entry("List" + word + "Policies", policies::list));
+                entry("Attach" + entityType + "Policy", policies::attach), entry("Detach" + entityType + "Policy", policies::detach),
+                entry("ListAttached" + entityType + "Policies", policies::listAttached), entry("Put" + entityType + "Policy", policies::put),
+                entry("Get" + entityType + "Policy", policies::get), entry("Delete" + entityType + "Policy", policies::delete),
+                entry("List" + entityType + "Policies", policies::list));
     }
 }

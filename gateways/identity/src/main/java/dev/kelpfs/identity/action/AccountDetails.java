@@ -36,35 +36,35 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
      * @param filter the {@code Filter} value that selects this kind of item
      * @param sortKey the item's position across all pages
      */
-    private record Item(String list, String filter, String place, Consumer<ResponseDocument> content) {}
+    private record Item(String list, String filter, String sortKey, Consumer<ResponseDocument> content) {}
 
     /** All records of the account; each page returns a subset. */
     private record Account(
             List<StoredRecord<Identity>> users, List<StoredRecord<Group>> groups, List<StoredRecord<IamRole>> roles,
-            List<StoredRecord<Policy>> policies, Map<String, Map<String, String>> inlineOfUsers,
-            Map<String, Map<String, String>> inlineOfGroups) {
+            List<StoredRecord<Policy>> policies, Map<String, Map<String, String>> userInlinePolicies,
+            Map<String, Map<String, String>> groupInlinePolicies) {
         int attachments(String policy) {
-            long ofUsers = users.stream().filter(user -> user.record().getPolicyNamesList().contains(policy)).count();
-            long ofGroups = groups.stream().filter(group -> group.record().getPolicyNamesList().contains(policy)).count();
-            long ofRoles = roles.stream().filter(role -> role.record().getPolicyNamesList().contains(policy)).count();
-            return Math.toIntExact(ofUsers + ofGroups + ofRoles);
+            long userCount = users.stream().filter(user -> user.record().getPolicyNamesList().contains(policy)).count();
+            long groupCount = groups.stream().filter(group -> group.record().getPolicyNamesList().contains(policy)).count();
+            long roleCount = roles.stream().filter(role -> role.record().getPolicyNamesList().contains(policy)).count();
+            return Math.toIntExact(userCount + groupCount + roleCount);
         }
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
-        List<String> wanted = call.form().texts("Filter");
-        for (String each : wanted) {
+    void get(Call call, ResponseDocument response) throws IOException {
+        List<String> filters = call.form().texts("Filter");
+        for (String each : filters) {
             if (!FILTERS.contains(each)) {
                 throw IamError.VALIDATION_ERROR.failure("Filter must be one of " + String.join(", ", FILTERS) + ", got \"" + each + "\"");
             }
         }
-        List<Item> items = items(read()).stream().filter(item -> wanted.isEmpty() || wanted.contains(item.filter)).toList();
-        ResultPage<Item> page = ResultPage.of(items, Item::place, call.form());
+        List<Item> items = items(read()).stream().filter(item -> filters.isEmpty() || filters.contains(item.filter)).toList();
+        ResultPage<Item> page = ResultPage.of(items, Item::sortKey, call.form());
         for (String list : LISTS) {
-            answer.list(list, page.items().stream().filter(item -> item.list.equals(list)).toList(),
+            response.list(list, page.items().stream().filter(item -> item.list.equals(list)).toList(),
                     (member, item) -> item.content.accept(member));
         }
-        page.end(answer);
+        page.end(response);
     }
 
     private Account read() throws IOException {
@@ -92,14 +92,14 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
                     .map(StoredRecord::name).toList();
             items.add(new Item(USERS, "User", "1/" + user.name(), member -> {
                 users.write(member, user, true);
-                writeInline(member, "UserPolicyList", all.inlineOfUsers.getOrDefault(user.name(), Map.of()));
+                writeInline(member, "UserPolicyList", all.userInlinePolicies.getOrDefault(user.name(), Map.of()));
                 writeAttached(member.texts("GroupList", memberOf), user.record().getPolicyNamesList(), arns);
             }));
         }
         for (StoredRecord<Group> group : all.groups) {
             items.add(new Item(GROUPS, "Group", "2/" + group.name(), member -> {
                 groups.write(member, group);
-                writeInline(member, "GroupPolicyList", all.inlineOfGroups.getOrDefault(group.name(), Map.of()));
+                writeInline(member, "GroupPolicyList", all.groupInlinePolicies.getOrDefault(group.name(), Map.of()));
                 writeAttached(member, group.record().getPolicyNamesList(), arns);
             }));
         }
@@ -113,13 +113,13 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
         for (StoredRecord<Policy> policy : all.policies) {
             boolean isBuiltIn = BuiltInPolicies.ALL.containsKey(policy.name());
             items.add(new Item(POLICIES, isBuiltIn ? "AWSManagedPolicy" : "LocalManagedPolicy", (isBuiltIn ? "5/" : "4/") + policy.name(),
-                    member -> policies.writeWhole(member, policy, all.attachments(policy.name()))));
+                    member -> policies.writeDetails(member, policy, all.attachments(policy.name()))));
         }
         return items;
     }
 
-    private static void writeInline(ResponseDocument answer, String list, Map<String, String> documents) {
-        answer.list(list, documents.entrySet(), (member, policy) -> member
+    private static void writeInline(ResponseDocument response, String list, Map<String, String> documents) {
+        response.list(list, documents.entrySet(), (member, policy) -> member
                 .text("PolicyName", policy.getKey()).text(PolicyText.DOCUMENT, PolicyText.encoded(policy.getValue())));
     }
 
@@ -128,8 +128,8 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
      *
      * @param arns policy ARNs, keyed by the name stored in the holder's record
      */
-    private static void writeAttached(ResponseDocument answer, List<String> names, Map<String, String> arns) {
-        answer.list("AttachedManagedPolicies", names.stream().filter(arns::containsKey).toList(), (member, name) -> member
+    private static void writeAttached(ResponseDocument response, List<String> names, Map<String, String> arns) {
+        response.list("AttachedManagedPolicies", names.stream().filter(arns::containsKey).toList(), (member, name) -> member
                 .text("PolicyName", name.substring(name.lastIndexOf('/') + 1)).text("PolicyArn", arns.getOrDefault(name, "")));
     }
 }

@@ -12,21 +12,21 @@ import java.util.TreeMap;
 /** Implements GetAccountSummary: an account's user, group, role and policy counts, and their quotas. */
 record AccountSummary(IamFiles files) {
     /** Quota reported for the shared account, which has no limit; tools expect a number. */
-    private static final int MANY = 100_000;
+    private static final int NOMINAL_QUOTA = 100_000;
     private static final Map<String, Integer> LIMITS = Map.of(
-            "AccessKeysPerUserQuota", AccessKeys.MOST, "GroupsPerUserQuota", Groups.MOST_OF_USER,
-            "AttachedPoliciesPerUserQuota", HeldPolicies.MOST_ATTACHED, "VersionsPerPolicyQuota", ManagedPolicies.MOST_VERSIONS);
+            "AccessKeysPerUserQuota", AccessKeys.MAX_KEYS_PER_USER, "GroupsPerUserQuota", Groups.MAX_GROUPS_PER_USER,
+            "AttachedPoliciesPerUserQuota", HeldPolicies.MAX_ATTACHED, "VersionsPerPolicyQuota", ManagedPolicies.MAX_VERSIONS);
 
-    void get(Call call, ResponseDocument answer) throws IOException {
+    void get(Call call, ResponseDocument response) throws IOException {
         Map<String, Integer> all = new TreeMap<>(LIMITS);
-        int most = files.account().separate().isEmpty() ? MANY : IamAccount.MOST_RECORDS;
-        for (String each : List.of("UsersQuota", "GroupsQuota", "RolesQuota", "PoliciesQuota")) all.put(each, most);
+        int quota = files.account().separate().isEmpty() ? NOMINAL_QUOTA : IamAccount.MAX_RECORDS;
+        for (String each : List.of("UsersQuota", "GroupsQuota", "RolesQuota", "PoliciesQuota")) all.put(each, quota);
         all.put("Users", count(RecordKind.USERS));
         all.put("Groups", count(RecordKind.GROUPS));
         all.put("Roles", count(RecordKind.ROLES));
         all.put("Policies", count(RecordKind.POLICIES));
         all.put("Providers", count(RecordKind.PROVIDERS));
-        answer.open("SummaryMap", map -> all.forEach((key, value) -> map.open(
+        response.open("SummaryMap", map -> all.forEach((key, value) -> map.open(
                 "entry", entry -> entry.text("key", key).text("value", value))));
     }
 

@@ -28,7 +28,7 @@ record Arns(IamAccount account) {
      */
     String of(RecordKind<?> kind, String path, String name) {
         String start = "arn:aws:iam::" + account.number() + ":";
-        return name.equals(AccountName.ROOT) ? start + "root" : start + kind.word() + path + name;
+        return name.equals(AccountName.ROOT) ? start + "root" : start + kind.label() + path + name;
     }
 
     /**
@@ -39,7 +39,7 @@ record Arns(IamAccount account) {
      */
     String name(RecordKind<?> kind, String arn) {
         Matcher parts = ARN.matcher(arn);
-        if (parts.matches() && account.isOwn(parts.group(1)) && parts.group(2).equals(kind.word())) {
+        if (parts.matches() && account.isOwn(parts.group(1)) && parts.group(2).equals(kind.label())) {
             String name = kind == RecordKind.PROVIDERS ? parts.group(3) : parts.group(3).substring(parts.group(3).lastIndexOf('/') + 1);
             // In the shared account, a name that starts with an account number would resolve to another account's
             // record.

@@ -64,8 +64,8 @@ public record Call(Service service, String action, CallParameters form, Signer s
      */
     List<String> values(String key) {
         Principal principal = caller().principal();
-        List<String> ofCaller = principal.keys().get(key);
-        if (ofCaller != null) return ofCaller;
+        List<String> callerValues = principal.keys().get(key);
+        if (callerValues != null) return callerValues;
         return switch (key) {
             case "aws:username" -> List.of(caller().name());
             case "aws:userid" -> List.of(principal.id());

@@ -4,7 +4,7 @@ import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.InlinePolicies;
-import dev.kelpfs.identity.stored.NewKeys;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Group;
@@ -18,16 +18,16 @@ import java.util.Map;
 
 /** IAM actions on groups and group membership. */
 final class Groups {
-    static final int NAME_CHARACTERS = 128;
+    static final int MAX_NAME_LENGTH = 128;
     static final String NAME = "GroupName";
-    static final int MOST_OF_USER = 10;
+    static final int MAX_GROUPS_PER_USER = 10;
 
     private final IamFiles files;
     private final Users users;
-    private final NewKeys newKeys;
+    private final CredentialGenerator newKeys;
     private final InstantSource clock;
 
-    Groups(IamFiles files, Users users, NewKeys newKeys, InstantSource clock) {
+    Groups(IamFiles files, Users users, CredentialGenerator newKeys, InstantSource clock) {
         this.files = files;
         this.users = users;
         this.newKeys = newKeys;
@@ -35,10 +35,10 @@ final class Groups {
     }
 
     private static String name(Call call) {
-        return call.form().name(NAME, NAME_CHARACTERS);
+        return call.form().name(NAME, MAX_NAME_LENGTH);
     }
 
-    void create(Call call, ResponseDocument answer) throws IOException {
+    void create(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
         StoredRecord<Group> group = new StoredRecord<>(name, Group.newBuilder().setName(name).build(), IamDetails.newBuilder()
                 .setId(newKeys.id("AGPA")).setPath(call.form().path("Path")).setCreated(clock.instant().getEpochSecond()).build());
@@ -47,40 +47,40 @@ final class Groups {
             transaction.put(RecordKind.GROUPS, group);
             return name;
         });
-        answer.open("Group", made -> write(made, group));
+        response.open("Group", element -> write(element, group));
     }
 
-    void write(ResponseDocument answer, StoredRecord<Group> group) {
+    void write(ResponseDocument response, StoredRecord<Group> group) {
         String id = group.details().getId().isEmpty() ? group.name() : group.details().getId();
-        answer.text("Path", group.details().getPath()).text("GroupName", group.name()).text("GroupId", id)
+        response.text("Path", group.details().getPath()).text("GroupName", group.name()).text("GroupId", id)
                 .text("Arn", new Arns(files.account()).of(RecordKind.GROUPS, group))
                 .time("CreateDate", Instant.ofEpochSecond(group.details().getCreated()));
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
+    void get(Call call, ResponseDocument response) throws IOException {
         StoredRecord<Group> group = files.require(RecordKind.GROUPS, name(call));
-        answer.open("Group", found -> write(found, group));
+        response.open("Group", found -> write(found, group));
         ResultPage<String> page = ResultPage.of(group.record().getMembersList(), member -> member, call.form());
         ResultPage<StoredRecord<Identity>> members = new ResultPage<>(
                 files.findAll(RecordKind.USERS, page.items()), page.next());
-        members.end(answer.list("Users", members.items(), (member, user) -> users.write(member, user, false)));
+        members.end(response.list("Users", members.items(), (member, user) -> users.write(member, user, false)));
     }
 
-    void list(Call call, ResponseDocument answer) throws IOException {
+    void list(Call call, ResponseDocument response) throws IOException {
         ResultPage<StoredRecord<Group>> page = ResultPage.of(files, RecordKind.GROUPS, call.form(), all -> true);
-        page.end(answer.list("Groups", page.items(), this::write));
+        page.end(response.list("Groups", page.items(), this::write));
     }
 
-    void listOfUser(Call call, ResponseDocument answer) throws IOException {
+    void listForUser(Call call, ResponseDocument response) throws IOException {
         String user = Users.name(call);
         files.require(RecordKind.USERS, user);
         ResultPage<StoredRecord<Group>> page = ResultPage.of(users.groups(user), StoredRecord::name, call.form());
-        page.end(answer.list("Groups", page.items(), this::write));
+        page.end(response.list("Groups", page.items(), this::write));
     }
 
-    void update(Call call, ResponseDocument answer) throws IOException {
+    void update(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
-        String newName = call.form().optionalName("NewGroupName", NAME_CHARACTERS).orElse(name);
+        String newName = call.form().optionalName("NewGroupName", MAX_NAME_LENGTH).orElse(name);
         files.change(transaction -> {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
             if (call.form().has("NewPath")) group = group.withDetails(details -> details.setPath(call.form().path("NewPath")));
@@ -99,7 +99,7 @@ final class Groups {
         });
     }
 
-    void delete(Call call, ResponseDocument answer) throws IOException {
+    void delete(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
         files.change(transaction -> {
             Group group = transaction.require(RecordKind.GROUPS, name).record();
@@ -112,12 +112,12 @@ final class Groups {
         });
     }
 
-    void add(Call call, ResponseDocument answer) throws IOException {
-        String user = call.form().name(Users.NAME, Users.NAME_CHARACTERS);
+    void add(Call call, ResponseDocument response) throws IOException {
+        String user = call.form().name(Users.NAME, Users.MAX_NAME_LENGTH);
         users.requireStored(user);
         String name = name(call);
         int others = (int) users.groups(user).stream().filter(group -> !group.name().equals(name)).count();
-        if (others >= MOST_OF_USER) throw IamError.LIMIT_EXCEEDED.failure("a user can belong to at most " + MOST_OF_USER + " groups");
+        if (others >= MAX_GROUPS_PER_USER) throw IamError.LIMIT_EXCEEDED.failure("a user can belong to at most " + MAX_GROUPS_PER_USER + " groups");
         files.change(transaction -> {
             transaction.require(RecordKind.USERS, user);
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
@@ -128,16 +128,16 @@ final class Groups {
         });
     }
 
-    void remove(Call call, ResponseDocument answer) throws IOException {
-        String user = call.form().name(Users.NAME, Users.NAME_CHARACTERS);
+    void remove(Call call, ResponseDocument response) throws IOException {
+        String user = call.form().name(Users.NAME, Users.MAX_NAME_LENGTH);
         String name = name(call);
         files.change(transaction -> {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
-            List<String> left = group.record().getMembersList().stream().filter(member -> !member.equals(user)).toList();
-            if (left.size() == group.record().getMembersCount()) {
+            List<String> remaining = group.record().getMembersList().stream().filter(member -> !member.equals(user)).toList();
+            if (remaining.size() == group.record().getMembersCount()) {
                 throw IamError.NO_SUCH_ENTITY.failure("user " + user + " is not a member of group " + name);
             }
-            transaction.put(RecordKind.GROUPS, group.with(group.record().toBuilder().clearMembers().addAllMembers(left).build()));
+            transaction.put(RecordKind.GROUPS, group.with(group.record().toBuilder().clearMembers().addAllMembers(remaining).build()));
             return name;
         });
     }

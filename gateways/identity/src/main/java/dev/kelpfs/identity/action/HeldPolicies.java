@@ -24,8 +24,8 @@ import java.util.function.Function;
  * IAM actions on the attached and inline policies of users, groups or roles. The actions are the same for all three.
  */
 final class HeldPolicies<M extends Message> {
-    static final int MOST_ATTACHED = 10;
-    private static final int POLICY_NAME_CHARACTERS = 128;
+    static final int MAX_ATTACHED = 10;
+    private static final int MAX_POLICY_NAME_LENGTH = 128;
     private static final String POLICY = "PolicyName";
 
     /**
@@ -33,8 +33,8 @@ final class HeldPolicies<M extends Message> {
      *
      * @param maxInlineLength limit on the combined length of a holder's inline policies, in characters
      */
-    private record Place<M extends Message>(
-            RecordKind<M> kind, String parameter, int nameCharacters, int mostInlineCharacters, Function<M, List<String>> attached,
+    private record HolderType<M extends Message>(
+            RecordKind<M> kind, String parameter, int maxNameLength, int maxInlineLength, Function<M, List<String>> attached,
             BiFunction<M, List<String>, M> withAttached) {}
 
     /** Storage for inline policies. */
@@ -45,30 +45,30 @@ final class HeldPolicies<M extends Message> {
     }
 
     private final IamFiles files;
-    private final Place<M> place;
+    private final HolderType<M> holderType;
     private final Inline<M> inline;
 
-    private HeldPolicies(IamFiles files, Place<M> place, Inline<M> inline) {
+    private HeldPolicies(IamFiles files, HolderType<M> holderType, Inline<M> inline) {
         this.files = files;
-        this.place = place;
+        this.holderType = holderType;
         this.inline = inline;
     }
 
     static HeldPolicies<Identity> users(IamFiles files) {
-        return new HeldPolicies<>(files, new Place<>(
-                RecordKind.USERS, Users.NAME, Users.NAME_CHARACTERS, 2048, Identity::getPolicyNamesList,
+        return new HeldPolicies<>(files, new HolderType<>(
+                RecordKind.USERS, Users.NAME, Users.MAX_NAME_LENGTH, 2048, Identity::getPolicyNamesList,
                 (user, names) -> user.toBuilder().clearPolicyNames().addAllPolicyNames(names).build()), inFile(InlinePolicies.OF_USERS));
     }
 
     static HeldPolicies<Group> groups(IamFiles files) {
-        return new HeldPolicies<>(files, new Place<>(
-                RecordKind.GROUPS, Groups.NAME, Groups.NAME_CHARACTERS, 5120, Group::getPolicyNamesList,
+        return new HeldPolicies<>(files, new HolderType<>(
+                RecordKind.GROUPS, Groups.NAME, Groups.MAX_NAME_LENGTH, 5120, Group::getPolicyNamesList,
                 (group, names) -> group.toBuilder().clearPolicyNames().addAllPolicyNames(names).build()), inFile(InlinePolicies.OF_GROUPS));
     }
 
     static HeldPolicies<IamRole> roles(IamFiles files) {
-        return new HeldPolicies<>(files, new Place<>(
-                RecordKind.ROLES, Roles.NAME, Roles.NAME_CHARACTERS, 10_240, IamRole::getPolicyNamesList,
+        return new HeldPolicies<>(files, new HolderType<>(
+                RecordKind.ROLES, Roles.NAME, Roles.MAX_NAME_LENGTH, 10_240, IamRole::getPolicyNamesList,
                 (role, names) -> role.toBuilder().clearPolicyNames().addAllPolicyNames(names).build()), new Inline<>() {
                     @Override
                     public Map<String, String> read(IamFiles.Transaction transaction, StoredRecord<IamRole> role) {
@@ -100,43 +100,43 @@ final class HeldPolicies<M extends Message> {
     }
 
     private String name(Call call) {
-        return call.form().name(place.parameter, place.nameCharacters);
+        return call.form().name(holderType.parameter, holderType.maxNameLength);
     }
 
-    void attach(Call call, ResponseDocument answer) throws IOException {
+    void attach(Call call, ResponseDocument response) throws IOException {
         String policy = new Arns(files.account()).policyName(call.form().required("PolicyArn"));
         files.change(transaction -> {
-            StoredRecord<M> holder = transaction.require(place.kind, name(call));
+            StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             if (!BuiltInPolicies.ALL.containsKey(policy)) transaction.require(RecordKind.POLICIES, policy);
-            List<String> attached = new ArrayList<>(place.attached.apply(holder.record()));
+            List<String> attached = new ArrayList<>(holderType.attached.apply(holder.record()));
             if (attached.contains(policy)) return policy;
             attached.add(policy);
-            if (attached.size() > MOST_ATTACHED) {
-                throw IamError.LIMIT_EXCEEDED.failure("at most " + MOST_ATTACHED + " policies can be attached to a " + place.kind.word());
+            if (attached.size() > MAX_ATTACHED) {
+                throw IamError.LIMIT_EXCEEDED.failure("at most " + MAX_ATTACHED + " policies can be attached to a " + holderType.kind.label());
             }
-            transaction.put(place.kind, holder.with(place.withAttached.apply(holder.record(), attached)));
+            transaction.put(holderType.kind, holder.with(holderType.withAttached.apply(holder.record(), attached)));
             return policy;
         });
     }
 
-    void detach(Call call, ResponseDocument answer) throws IOException {
+    void detach(Call call, ResponseDocument response) throws IOException {
         String policy = new Arns(files.account()).policyName(call.form().required("PolicyArn"));
         files.change(transaction -> {
-            StoredRecord<M> holder = transaction.require(place.kind, name(call));
-            List<String> attached = new ArrayList<>(place.attached.apply(holder.record()));
+            StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
+            List<String> attached = new ArrayList<>(holderType.attached.apply(holder.record()));
             if (!attached.remove(policy)) {
                 throw IamError.NO_SUCH_ENTITY.failure("policy " + policy + " is not attached to " + holder.name());
             }
-            transaction.put(place.kind, holder.with(place.withAttached.apply(holder.record(), attached)));
+            transaction.put(holderType.kind, holder.with(holderType.withAttached.apply(holder.record(), attached)));
             return policy;
         });
     }
 
-    void listAttached(Call call, ResponseDocument answer) throws IOException {
-        StoredRecord<M> holder = files.require(place.kind, name(call));
+    void listAttached(Call call, ResponseDocument response) throws IOException {
+        StoredRecord<M> holder = files.require(holderType.kind, name(call));
         List<String> names = new ArrayList<>();
         Map<String, String> arns = new LinkedHashMap<>();
-        for (String name : place.attached.apply(holder.record())) {
+        for (String name : holderType.attached.apply(holder.record())) {
             Optional<String> arn = ManagedPolicies.arn(files, name);
             // Skip deleted policies; they no longer have any effect.
             if (arn.isEmpty() || !arn.get().startsWith(ManagedPolicies.path(arn.get(), call.form().text("PathPrefix")))) continue;
@@ -144,28 +144,28 @@ final class HeldPolicies<M extends Message> {
             arns.put(name, arn.get());
         }
         ResultPage<String> page = ResultPage.of(names, name -> name, call.form());
-        page.end(answer.list("AttachedPolicies", page.items(), (member, name) -> member
+        page.end(response.list("AttachedPolicies", page.items(), (member, name) -> member
                 .text(POLICY, name.substring(name.lastIndexOf('/') + 1)).text("PolicyArn", arns.getOrDefault(name, ""))));
     }
 
-    void put(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name(POLICY, POLICY_NAME_CHARACTERS);
+    void put(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name(POLICY, MAX_POLICY_NAME_LENGTH);
         String document = PolicyText.of(call.form(), PolicyText.DOCUMENT);
         files.change(transaction -> {
-            StoredRecord<M> holder = transaction.require(place.kind, name(call));
+            StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             Map<String, String> documents = new LinkedHashMap<>(inline.read(transaction, holder));
             documents.put(name, document);
-            PolicyText.requireSize(documents.values(), place.mostInlineCharacters);
+            PolicyText.requireSize(documents.values(), holderType.maxInlineLength);
             inline.write(transaction, holder, documents);
             return name;
         });
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name(POLICY, POLICY_NAME_CHARACTERS);
+    void get(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name(POLICY, MAX_POLICY_NAME_LENGTH);
         String holder = name(call);
         String document = Optional.ofNullable(documents(holder).get(name)).orElseThrow(() -> missing(name, holder));
-        answer.text(place.parameter, holder).text(POLICY, name).text(PolicyText.DOCUMENT, PolicyText.encoded(document));
+        response.text(holderType.parameter, holder).text(POLICY, name).text(PolicyText.DOCUMENT, PolicyText.encoded(document));
     }
 
     private static RuntimeException missing(String name, String holder) {
@@ -173,13 +173,13 @@ final class HeldPolicies<M extends Message> {
     }
 
     private Map<String, String> documents(String holder) throws IOException {
-        return files.change(transaction -> inline.read(transaction, transaction.require(place.kind, holder)));
+        return files.change(transaction -> inline.read(transaction, transaction.require(holderType.kind, holder)));
     }
 
-    void delete(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name(POLICY, POLICY_NAME_CHARACTERS);
+    void delete(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name(POLICY, MAX_POLICY_NAME_LENGTH);
         files.change(transaction -> {
-            StoredRecord<M> holder = transaction.require(place.kind, name(call));
+            StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             Map<String, String> documents = new LinkedHashMap<>(inline.read(transaction, holder));
             if (documents.remove(name) == null) throw missing(name, holder.name());
             inline.write(transaction, holder, documents);
@@ -187,8 +187,8 @@ final class HeldPolicies<M extends Message> {
         });
     }
 
-    void list(Call call, ResponseDocument answer) throws IOException {
+    void list(Call call, ResponseDocument response) throws IOException {
         ResultPage<String> page = ResultPage.of(documents(name(call)).keySet(), name -> name, call.form());
-        page.end(answer.texts("PolicyNames", page.items()));
+        page.end(response.texts("PolicyNames", page.items()));
     }
 }

@@ -15,7 +15,7 @@ import dev.kelpfs.identity.provider.IdentityProvider;
 import dev.kelpfs.identity.provider.ProviderTokens;
 import dev.kelpfs.identity.stored.IamAccount;
 import dev.kelpfs.identity.stored.IamFiles;
-import dev.kelpfs.identity.stored.NewKeys;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import java.io.IOException;
@@ -37,16 +37,16 @@ import java.util.stream.Stream;
  */
 public final class IamApi {
     /** Actions that every user may call on itself. */
-    private static final Set<String> ABOUT_ONESELF = Set.of(
+    private static final Set<String> SELF_SERVICE_ACTIONS = Set.of(
             "GetUser", "ListAccessKeys", "ListUserPolicies", "ListAttachedUserPolicies", "ListGroupsForUser");
-    private static final List<String> READING = List.of("Get", "List", "Simulate");
+    private static final List<String> READ_PREFIXES = List.of("Get", "List", "Simulate");
     private static final Map<String, RecordKind<?>> NAMES = Map.of(
             Users.NAME, RecordKind.USERS, Groups.NAME, RecordKind.GROUPS, Roles.NAME, RecordKind.ROLES);
-    private static final int MOST_NAME_CHARACTERS = 128;
+    private static final int MAX_NAME_LENGTH = 128;
     private static final String POLICY = "PolicyArn";
 
     private final FileTree tree;
-    private final AccountActions.Common common;
+    private final AccountActions.Dependencies dependencies;
     private final boolean isReadOnly;
     /** Created on the first call from each account. */
     private final Map<IamAccount, AccountActions> byAccount = new ConcurrentHashMap<>();
@@ -72,19 +72,19 @@ public final class IamApi {
             Function<String, Optional<ActionKind>> kinds, ProviderTokens tokens) {
         this.tree = tree;
         this.isReadOnly = isReadOnly;
-        this.common = new AccountActions.Common(identities, clock, new NewKeys(random), kinds, tokens);
+        this.dependencies = new AccountActions.Dependencies(identities, clock, new CredentialGenerator(random), kinds, tokens);
     }
 
     private AccountActions of(Call call) {
         return byAccount.computeIfAbsent(
-                account(call), account -> new AccountActions(new IamFiles(tree, common.clock(), account), common));
+                account(call), account -> new AccountActions(new IamFiles(tree, dependencies.clock(), account), dependencies));
     }
 
     private IamAccount account(Call call) {
         if (!call.action().equals("AssumeRoleWithWebIdentity")) return IamAccount.of(call.caller());
         // The call is unsigned, so use the role's account.
         String[] role = call.form().text("RoleArn").split(":", 6);
-        return role.length == 6 && common.identities().get().isSeparate(role[4]) ? IamAccount.separate(role[4]) : IamAccount.COMMON;
+        return role.length == 6 && dependencies.identities().get().isSeparate(role[4]) ? IamAccount.separate(role[4]) : IamAccount.COMMON;
     }
 
     /**
@@ -94,15 +94,15 @@ public final class IamApi {
      * @throws dev.kelpfs.identity.protocol.IamException if the call is rejected
      */
     public String respond(Call received, String requestId) throws IOException {
-        AccountActions ofAccount = of(received);
-        AccountActions.Action action = ofAccount.find(received.service(), received.action()).orElseThrow(() -> IamError.NOT_IMPLEMENTED
+        AccountActions accountActions = of(received);
+        AccountActions.Action action = accountActions.find(received.service(), received.action()).orElseThrow(() -> IamError.NOT_IMPLEMENTED
                 .failure(received.service().code() + " action " + received.action() + " is not supported"));
-        Call call = received.service() == Service.IAM ? asStored(received, ofAccount.files()) : received;
-        if (call.service() == Service.IAM) authorize(call, ofAccount.files());
+        Call call = received.service() == Service.IAM ? canonicalize(received, accountActions.files()) : received;
+        if (call.service() == Service.IAM) authorize(call, accountActions.files());
         IOException[] failed = new IOException[1];
-        String document = ResponseDocument.of(call.service(), call.action(), requestId, answer -> {
+        String document = ResponseDocument.of(call.service(), call.action(), requestId, response -> {
             try {
-                action.run(call, answer);
+                action.run(call, response);
             } catch (IOException unreachable) {
                 failed[0] = unreachable;
             }
@@ -116,7 +116,7 @@ public final class IamApi {
      * matters because names are looked up case-insensitively, and policies by the last segment of the ARN regardless of
      * its path.
      */
-    private static Call asStored(Call call, IamFiles files) throws IOException {
+    private static Call canonicalize(Call call, IamFiles files) throws IOException {
         if (call.isAnonymous()) return call;
         Call changed = call;
         if (call.form().has(POLICY)) {
@@ -126,7 +126,7 @@ public final class IamApi {
         for (Map.Entry<String, RecordKind<?>> each : NAMES.entrySet()) {
             String name = call.form().text(each.getKey());
             if (name.isEmpty()) continue;
-            String stored = files.nameInItsCase(each.getValue(), call.form().name(each.getKey(), MOST_NAME_CHARACTERS));
+            String stored = files.canonicalName(each.getValue(), call.form().name(each.getKey(), MAX_NAME_LENGTH));
             if (!stored.equals(name)) changed = changed.with(each.getKey(), stored);
         }
         return changed;
@@ -134,20 +134,20 @@ public final class IamApi {
 
     private void authorize(Call call, IamFiles files) throws IOException {
         if (call.isAnonymous()) throw IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
-        boolean isChange = READING.stream().noneMatch(call.action()::startsWith);
-        if (isChange && isReadOnly) {
+        boolean isMutation = READ_PREFIXES.stream().noneMatch(call.action()::startsWith);
+        if (isMutation && isReadOnly) {
             throw IamError.ACCESS_DENIED.failure("users and policies are read-only on this gateway (-s3.iam.readOnly)");
         }
         String resource = resource(call, files);
         Identity caller = call.caller();
-        boolean isOfUser = caller.principal().isUser() && !call.sessionToken().isEmpty();
+        boolean isUserSession = caller.principal().isUser() && !call.sessionToken().isEmpty();
         Decision decision = decide(call, resource);
-        boolean isAboutOneself = ABOUT_ONESELF.contains(call.action()) && caller.principal().isUser()
+        boolean isSelfService = SELF_SERVICE_ACTIONS.contains(call.action()) && caller.principal().isUser()
                 && (!call.form().has(Users.NAME) || call.form().text(Users.NAME).equals(call.userName()));
-        boolean isAllowed = decision == Decision.ALLOW || (decision == Decision.NONE && (caller.isAdministrator() || isAboutOneself));
-        if (isAllowed && !isOfUser) return;
+        boolean isAllowed = decision == Decision.ALLOW || (decision == Decision.NONE && (caller.isAdministrator() || isSelfService));
+        if (isAllowed && !isUserSession) return;
         throw IamError.ACCESS_DENIED.failure("User: " + caller.principal().arn() + " is not authorized to perform: iam:" + call.action()
-                + " on resource: " + resource + (isOfUser ? ", because GetSessionToken credentials cannot call IAM" : ""));
+                + " on resource: " + resource + (isUserSession ? ", because GetSessionToken credentials cannot call IAM" : ""));
     }
 
     /**
@@ -169,23 +169,23 @@ public final class IamApi {
         if (call.form().has(POLICY) && action.contains("Policy") && !action.startsWith("Attach") && !action.startsWith("Detach")) {
             return call.form().text(POLICY);
         }
-        if (call.form().has(Roles.NAME)) return resource(call, files, RecordKind.ROLES, Roles.NAME, Roles.NAME_CHARACTERS);
-        if (call.form().has(Groups.NAME)) return resource(call, files, RecordKind.GROUPS, Groups.NAME, Groups.NAME_CHARACTERS);
-        if (call.form().has(Users.NAME)) return resource(call, files, RecordKind.USERS, Users.NAME, Users.NAME_CHARACTERS);
+        if (call.form().has(Roles.NAME)) return resource(call, files, RecordKind.ROLES, Roles.NAME, Roles.MAX_NAME_LENGTH);
+        if (call.form().has(Groups.NAME)) return resource(call, files, RecordKind.GROUPS, Groups.NAME, Groups.MAX_NAME_LENGTH);
+        if (call.form().has(Users.NAME)) return resource(call, files, RecordKind.USERS, Users.NAME, Users.MAX_NAME_LENGTH);
         if (call.form().has("OpenIDConnectProviderArn")) return call.form().text("OpenIDConnectProviderArn");
         if (action.equals("CreateOpenIDConnectProvider")) {
             return new Arns(files.account()).of(RecordKind.PROVIDERS, "/", IdentityProvider.nameOf(call.form().text("Url")));
         }
         if (call.form().has("PolicySourceArn")) return call.form().text("PolicySourceArn");
-        if (action.equals("CreatePolicy")) return resource(call, files, RecordKind.POLICIES, "PolicyName", Groups.NAME_CHARACTERS);
+        if (action.equals("CreatePolicy")) return resource(call, files, RecordKind.POLICIES, "PolicyName", Groups.MAX_NAME_LENGTH);
         // Otherwise a user that may only manage itself could read information about all users.
-        boolean isAboutAll = action.startsWith("List") || action.startsWith("GetAccount") || action.startsWith("Simulate");
-        return call.caller().principal().isUser() && !isAboutAll ? call.caller().principal().arn() : "*";
+        boolean isAccountWide = action.startsWith("List") || action.startsWith("GetAccount") || action.startsWith("Simulate");
+        return call.caller().principal().isUser() && !isAccountWide ? call.caller().principal().arn() : "*";
     }
 
-    private static String resource(Call call, IamFiles files, RecordKind<?> kind, String parameter, int nameCharacters)
+    private static String resource(Call call, IamFiles files, RecordKind<?> kind, String parameter, int maxNameLength)
             throws IOException {
-        String name = call.form().name(parameter, nameCharacters);
+        String name = call.form().name(parameter, maxNameLength);
         String path = call.action().startsWith("Create") && call.form().has("Path") ? call.form().path("Path")
                 : files.find(kind, name).map(record -> record.details().getPath()).orElse("/");
         return new Arns(files.account()).of(kind, path, name);

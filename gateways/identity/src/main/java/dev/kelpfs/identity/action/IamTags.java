@@ -12,9 +12,9 @@ import java.util.Set;
 
 /** Tags on users, roles, policies and sessions. Keys are case-insensitive. Stateless. */
 final class IamTags {
-    private static final int MOST = 50;
-    private static final int MOST_KEY_CHARACTERS = 128;
-    private static final int MOST_VALUE_CHARACTERS = 256;
+    private static final int MAX_TAGS = 50;
+    private static final int MAX_KEY_LENGTH = 128;
+    private static final int MAX_VALUE_LENGTH = 256;
 
     private IamTags() {}
 
@@ -25,8 +25,8 @@ final class IamTags {
         for (CallParameters each : form.forms("Tags")) {
             String key = each.required("Key");
             String value = each.text("Value");
-            if (key.length() > MOST_KEY_CHARACTERS || value.length() > MOST_VALUE_CHARACTERS) {
-                throw IamError.INVALID_INPUT.failure("tag keys are limited to " + MOST_KEY_CHARACTERS + " characters and values to " + MOST_VALUE_CHARACTERS + ", got " + key.length() + " and " + value.length());
+            if (key.length() > MAX_KEY_LENGTH || value.length() > MAX_VALUE_LENGTH) {
+                throw IamError.INVALID_INPUT.failure("tag keys are limited to " + MAX_KEY_LENGTH + " characters and values to " + MAX_VALUE_LENGTH + ", got " + key.length() + " and " + value.length());
             }
             if (!keys.add(key.toLowerCase(Locale.ROOT))) throw IamError.INVALID_INPUT.failure("duplicate tag key " + key);
             tags.add(UserTag.newBuilder().setKey(key).setValue(value).build());
@@ -35,14 +35,14 @@ final class IamTags {
     }
 
     private static List<UserTag> bounded(List<UserTag> tags) {
-        if (tags.size() <= MOST) return tags;
-        throw IamError.LIMIT_EXCEEDED.failure("at most " + MOST + " tags are allowed, got " + tags.size());
+        if (tags.size() <= MAX_TAGS) return tags;
+        throw IamError.LIMIT_EXCEEDED.failure("at most " + MAX_TAGS + " tags are allowed, got " + tags.size());
     }
 
     /** Merges new tags into existing ones, replacing tags that have the same key. */
-    static List<UserTag> with(List<UserTag> old, List<UserTag> more) {
-        List<UserTag> all = new ArrayList<>(without(old, more.stream().map(UserTag::getKey).toList()));
-        all.addAll(more);
+    static List<UserTag> with(List<UserTag> old, List<UserTag> added) {
+        List<UserTag> all = new ArrayList<>(without(old, added.stream().map(UserTag::getKey).toList()));
+        all.addAll(added);
         return bounded(all);
     }
 
@@ -50,7 +50,7 @@ final class IamTags {
         return old.stream().filter(tag -> keys.stream().noneMatch(tag.getKey()::equalsIgnoreCase)).toList();
     }
 
-    static void write(ResponseDocument answer, List<UserTag> tags) {
-        answer.list("Tags", tags, (member, tag) -> member.text("Key", tag.getKey()).text("Value", tag.getValue()));
+    static void write(ResponseDocument response, List<UserTag> tags) {
+        response.list("Tags", tags, (member, tag) -> member.text("Key", tag.getKey()).text("Value", tag.getValue()));
     }
 }

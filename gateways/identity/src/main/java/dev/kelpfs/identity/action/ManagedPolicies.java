@@ -5,7 +5,7 @@ import dev.kelpfs.identity.BuiltInPolicies;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.stored.IamFiles;
-import dev.kelpfs.identity.stored.NewKeys;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Group;
@@ -28,17 +28,17 @@ import java.util.function.Function;
  * version is the one in effect.
  */
 final class ManagedPolicies {
-    private static final int NAME_CHARACTERS = 128;
-    private static final int MOST_CHARACTERS = 6144;
-    static final int MOST_VERSIONS = 5;
+    private static final int MAX_NAME_LENGTH = 128;
+    private static final int MAX_DOCUMENT_LENGTH = 6144;
+    static final int MAX_VERSIONS = 5;
     private static final String ARN = "PolicyArn";
-    private static final String FIRST = "v1";
+    private static final String FIRST_VERSION = "v1";
 
     private final IamFiles files;
-    private final NewKeys newKeys;
+    private final CredentialGenerator newKeys;
     private final InstantSource clock;
 
-    ManagedPolicies(IamFiles files, NewKeys newKeys, InstantSource clock) {
+    ManagedPolicies(IamFiles files, CredentialGenerator newKeys, InstantSource clock) {
         this.files = files;
         this.newKeys = newKeys;
         this.clock = clock;
@@ -55,41 +55,41 @@ final class ManagedPolicies {
         return arn.substring(0, arn.indexOf(":policy") + ":policy".length()) + prefix;
     }
 
-    void create(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name("PolicyName", NAME_CHARACTERS);
+    void create(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name("PolicyName", MAX_NAME_LENGTH);
         String document = document(call);
         long now = clock.instant().getEpochSecond();
         StoredRecord<Policy> policy = new StoredRecord<>(name, Policy.newBuilder().setName(name).setContent(document).build(),
                 IamDetails.newBuilder().setId(newKeys.id("ANPA")).setPath(call.form().path("Path")).setCreated(now).setUpdated(now)
                         .setDescription(call.form().text("Description")).addAllTags(IamTags.of(call.form()))
-                        .setDefaultVersion(IamPolicyVersion.newBuilder().setId(FIRST).setCreated(now)).build());
+                        .setDefaultVersion(IamPolicyVersion.newBuilder().setId(FIRST_VERSION).setCreated(now)).build());
         files.change(transaction -> {
             transaction.requireNew(RecordKind.POLICIES, name);
             transaction.put(RecordKind.POLICIES, policy);
             return name;
         });
-        answer.open("Policy", made -> write(made, new Arns(files.account()).of(RecordKind.POLICIES, policy), policy.details(), 0));
+        response.open("Policy", created -> write(created, new Arns(files.account()).of(RecordKind.POLICIES, policy), policy.details(), 0));
     }
 
     private static String document(Call call) {
         String document = PolicyText.of(call.form(), PolicyText.DOCUMENT);
-        PolicyText.requireSize(List.of(document), MOST_CHARACTERS);
+        PolicyText.requireSize(List.of(document), MAX_DOCUMENT_LENGTH);
         return document;
     }
 
-    private static void write(ResponseDocument answer, String arn, IamDetails details, int attachments) {
+    private static void write(ResponseDocument response, String arn, IamDetails details, int attachments) {
         String name = arn.substring(arn.lastIndexOf('/') + 1);
-        answer.text("PolicyName", name).text("PolicyId", details.getId().isEmpty() ? name : details.getId()).text("Arn", arn)
+        response.text("PolicyName", name).text("PolicyId", details.getId().isEmpty() ? name : details.getId()).text("Arn", arn)
                 .text("Path", details.getPath()).text("DefaultVersionId", defaultVersion(details).getId())
                 .text("AttachmentCount", attachments).text("PermissionsBoundaryUsageCount", 0).text("IsAttachable", true)
                 .textIfAny("Description", details.getDescription()).time("CreateDate", Instant.ofEpochSecond(details.getCreated()))
                 .time("UpdateDate", Instant.ofEpochSecond(Math.max(details.getCreated(), details.getUpdated())));
-        if (details.getTagsCount() > 0) IamTags.write(answer, details.getTagsList());
+        if (details.getTagsCount() > 0) IamTags.write(response, details.getTagsList());
     }
 
     private static IamPolicyVersion defaultVersion(IamDetails details) {
         if (details.hasDefaultVersion()) return details.getDefaultVersion();
-        return IamPolicyVersion.newBuilder().setId(FIRST).setCreated(details.getCreated()).build();
+        return IamPolicyVersion.newBuilder().setId(FIRST_VERSION).setCreated(details.getCreated()).build();
     }
 
     /** Returns the customer managed or built-in policy that the call refers to. */
@@ -112,13 +112,13 @@ final class ManagedPolicies {
         return BuiltInPolicies.ALL.containsKey(policy.name()) ? policy.name() : new Arns(files.account()).of(RecordKind.POLICIES, policy);
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
+    void get(Call call, ResponseDocument response) throws IOException {
         StoredRecord<Policy> policy = find(call);
         int attachments = holders(policy.name()).size();
-        answer.open("Policy", found -> write(found, arnOf(policy), policy.details(), attachments));
+        response.open("Policy", found -> write(found, arnOf(policy), policy.details(), attachments));
     }
 
-    void list(Call call, ResponseDocument answer) throws IOException {
+    void list(Call call, ResponseDocument response) throws IOException {
         String scope = call.form().text("Scope");
         boolean onlyAttached = call.form().flag("OnlyAttached");
         List<String> attached = onlyAttached ? attached() : List.of();
@@ -128,11 +128,11 @@ final class ManagedPolicies {
         String path = call.form().text("PathPrefix");
         ResultPage<StoredRecord<Policy>> page = ResultPage.of(all.stream().filter(policy -> policy.details().getPath().startsWith(path)
                 && (!onlyAttached || attached.contains(policy.name()))).toList(), StoredRecord::name, call.form());
-        page.end(answer.list("Policies", page.items(), (member, policy) -> write(member, arnOf(policy), policy.details(), 0)));
+        page.end(response.list("Policies", page.items(), (member, policy) -> write(member, arnOf(policy), policy.details(), 0)));
     }
 
-    void delete(Call call, ResponseDocument answer) throws IOException {
-        String name = ownName(call);
+    void delete(Call call, ResponseDocument response) throws IOException {
+        String name = customerPolicyName(call);
         List<String> holders = holders(name).stream().map(Holder::toString).toList();
         files.change(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, name);
@@ -153,7 +153,7 @@ final class ManagedPolicies {
      *
      * @throws dev.kelpfs.identity.protocol.IamException AccessDenied for a built-in policy, which cannot be modified
      */
-    private String ownName(Call call) {
+    private String customerPolicyName(Call call) {
         String name = new Arns(files.account()).policyName(call.form().required(ARN));
         if (!BuiltInPolicies.ALL.containsKey(name)) return name;
         throw IamError.ACCESS_DENIED.failure(name + " is built in and cannot be modified; create a customer managed policy instead");
@@ -162,7 +162,7 @@ final class ManagedPolicies {
     private record Holder(RecordKind<?> kind, String name, String id) {
         @Override
         public String toString() {
-            return kind.word() + " " + name;
+            return kind.label() + " " + name;
         }
     }
 
@@ -200,28 +200,28 @@ final class ManagedPolicies {
         });
     }
 
-    void entities(Call call, ResponseDocument answer) throws IOException {
+    void entities(Call call, ResponseDocument response) throws IOException {
         List<Holder> holders = holders(find(call).name());
-        writeHolders(answer, "PolicyGroups", "Group", holders, RecordKind.GROUPS);
-        writeHolders(answer, "PolicyUsers", "User", holders, RecordKind.USERS);
-        writeHolders(answer, "PolicyRoles", "Role", holders, RecordKind.ROLES);
-        answer.text("IsTruncated", false);
+        writeHolders(response, "PolicyGroups", "Group", holders, RecordKind.GROUPS);
+        writeHolders(response, "PolicyUsers", "User", holders, RecordKind.USERS);
+        writeHolders(response, "PolicyRoles", "Role", holders, RecordKind.ROLES);
+        response.text("IsTruncated", false);
     }
 
-    private static void writeHolders(ResponseDocument answer, String list, String word, List<Holder> holders, RecordKind<?> kind) {
-        answer.list(list, holders.stream().filter(holder -> holder.kind == kind).toList(),
-                (member, holder) -> member.text(word + "Name", holder.name).text(word + "Id", holder.id));
+    private static void writeHolders(ResponseDocument response, String list, String entityType, List<Holder> holders, RecordKind<?> kind) {
+        response.list(list, holders.stream().filter(holder -> holder.kind == kind).toList(),
+                (member, holder) -> member.text(entityType + "Name", holder.name).text(entityType + "Id", holder.id));
     }
 
-    void createVersion(Call call, ResponseDocument answer) throws IOException {
+    void createVersion(Call call, ResponseDocument response) throws IOException {
         String document = document(call);
         boolean isDefault = call.form().flag("SetAsDefault");
         long now = clock.instant().getEpochSecond();
-        IamPolicyVersion made = files.change(transaction -> {
-            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, ownName(call));
+        IamPolicyVersion created = files.change(transaction -> {
+            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
             List<IamPolicyVersion> others = policy.details().getVersionsList();
-            if (others.size() + 1 >= MOST_VERSIONS) {
-                throw IamError.LIMIT_EXCEEDED.failure("a policy can have at most " + MOST_VERSIONS + " versions; delete one first");
+            if (others.size() + 1 >= MAX_VERSIONS) {
+                throw IamError.LIMIT_EXCEEDED.failure("a policy can have at most " + MAX_VERSIONS + " versions; delete one first");
             }
             IamPolicyVersion current = defaultVersion(policy.details());
             int last = Math.max(policy.details().getLastVersion(), number(current));
@@ -232,16 +232,16 @@ final class ManagedPolicies {
             transaction.put(RecordKind.POLICIES, isDefault ? withDefault(changed, version.getId()) : changed);
             return version;
         });
-        answer.open("PolicyVersion", version -> write(version, made, isDefault, Optional.empty()));
+        response.open("PolicyVersion", version -> write(version, created, isDefault, Optional.empty()));
     }
 
     private static int number(IamPolicyVersion version) {
         return Integer.parseInt(version.getId().substring(1));
     }
 
-    private static void write(ResponseDocument answer, IamPolicyVersion version, boolean isDefault, Optional<String> document) {
-        document.ifPresent(text -> answer.text("Document", PolicyText.encoded(text)));
-        answer.text("VersionId", version.getId()).text("IsDefaultVersion", isDefault)
+    private static void write(ResponseDocument response, IamPolicyVersion version, boolean isDefault, Optional<String> document) {
+        document.ifPresent(text -> response.text("Document", PolicyText.encoded(text)));
+        response.text("VersionId", version.getId()).text("IsDefaultVersion", isDefault)
                 .time("CreateDate", Instant.ofEpochSecond(version.getCreated()));
     }
 
@@ -249,12 +249,12 @@ final class ManagedPolicies {
     private static StoredRecord<Policy> withDefault(StoredRecord<Policy> policy, String id) {
         IamPolicyVersion old = defaultVersion(policy.details());
         if (old.getId().equals(id)) return policy;
-        IamPolicyVersion wanted = version(policy, id);
+        IamPolicyVersion target = version(policy, id);
         List<IamPolicyVersion> others = new ArrayList<>(policy.details().getVersionsList());
-        others.remove(wanted);
+        others.remove(target);
         others.add(old.toBuilder().setDocument(policy.record().getContent()).build());
-        return policy.with(policy.record().toBuilder().setContent(wanted.getDocument()).build()).withDetails(details -> details
-                .clearVersions().addAllVersions(others).setDefaultVersion(wanted.toBuilder().clearDocument()));
+        return policy.with(policy.record().toBuilder().setContent(target.getDocument()).build()).withDetails(details -> details
+                .clearVersions().addAllVersions(others).setDefaultVersion(target.toBuilder().clearDocument()));
     }
 
     private static IamPolicyVersion version(StoredRecord<Policy> policy, String id) {
@@ -262,37 +262,37 @@ final class ManagedPolicies {
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("policy " + policy.name() + " has no version " + id));
     }
 
-    void setDefaultVersion(Call call, ResponseDocument answer) throws IOException {
+    void setDefaultVersion(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("VersionId");
         files.change(transaction -> {
-            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, ownName(call));
+            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
             transaction.put(RecordKind.POLICIES, withDefault(policy, id)
                     .withDetails(details -> details.setUpdated(clock.instant().getEpochSecond())));
             return id;
         });
     }
 
-    void getVersion(Call call, ResponseDocument answer) throws IOException {
+    void getVersion(Call call, ResponseDocument response) throws IOException {
         StoredRecord<Policy> policy = find(call);
         String id = call.form().required("VersionId");
         IamPolicyVersion current = defaultVersion(policy.details());
         boolean isDefault = current.getId().equals(id);
         IamPolicyVersion version = isDefault ? current : version(policy, id);
-        answer.open("PolicyVersion", found -> write(
+        response.open("PolicyVersion", found -> write(
                 found, version, isDefault, Optional.of(isDefault ? policy.record().getContent() : version.getDocument())));
     }
 
-    void listVersions(Call call, ResponseDocument answer) throws IOException {
-        writeVersions(answer, "Versions", find(call), false);
-        answer.text("IsTruncated", false);
+    void listVersions(Call call, ResponseDocument response) throws IOException {
+        writeVersions(response, "Versions", find(call), false);
+        response.text("IsTruncated", false);
     }
 
-    private static void writeVersions(ResponseDocument answer, String list, StoredRecord<Policy> policy, boolean hasDocuments) {
+    private static void writeVersions(ResponseDocument response, String list, StoredRecord<Policy> policy, boolean hasDocuments) {
         IamPolicyVersion current = defaultVersion(policy.details()).toBuilder().setDocument(policy.record().getContent()).build();
         List<IamPolicyVersion> all = new ArrayList<>(policy.details().getVersionsList());
         all.add(current);
         all.sort(Comparator.comparingInt(ManagedPolicies::number).reversed());
-        answer.list(list, all, (member, version) -> write(member, version, version.equals(current),
+        response.list(list, all, (member, version) -> write(member, version, version.equals(current),
                 Optional.of(version.getDocument()).filter(_ -> hasDocuments)));
     }
 
@@ -301,21 +301,21 @@ final class ManagedPolicies {
      *
      * @param attachments the number of entities it is attached to
      */
-    void writeWhole(ResponseDocument answer, StoredRecord<Policy> policy, int attachments) {
-        write(answer, arnOf(policy), policy.details(), attachments);
-        writeVersions(answer, "PolicyVersionList", policy, true);
+    void writeDetails(ResponseDocument response, StoredRecord<Policy> policy, int attachments) {
+        write(response, arnOf(policy), policy.details(), attachments);
+        writeVersions(response, "PolicyVersionList", policy, true);
     }
 
-    void deleteVersion(Call call, ResponseDocument answer) throws IOException {
+    void deleteVersion(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("VersionId");
         files.change(transaction -> {
-            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, ownName(call));
+            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
             if (defaultVersion(policy.details()).getId().equals(id)) {
                 throw IamError.DELETE_CONFLICT.failure(id + " is the default version; set a different default version first");
             }
-            List<IamPolicyVersion> left = new ArrayList<>(policy.details().getVersionsList());
-            left.remove(version(policy, id));
-            transaction.put(RecordKind.POLICIES, policy.withDetails(details -> details.clearVersions().addAllVersions(left)));
+            List<IamPolicyVersion> remaining = new ArrayList<>(policy.details().getVersionsList());
+            remaining.remove(version(policy, id));
+            transaction.put(RecordKind.POLICIES, policy.withDetails(details -> details.clearVersions().addAllVersions(remaining)));
             return id;
         });
     }

@@ -41,11 +41,11 @@ final class PolicyText {
     static Policy parsed(String document, Function<String, Policy> parser) {
         try {
             Policy policy = parser.apply(document);
-            policy.requirePossible();
+            policy.requireValidConditions();
             policy.requireDistinctStatements();
             return policy;
-        } catch (IllegalArgumentException wrong) {
-            throw IamError.MALFORMED_POLICY.failure("invalid policy: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw IamError.MALFORMED_POLICY.failure("invalid policy: " + invalid.getMessage());
         }
     }
 
@@ -54,10 +54,10 @@ final class PolicyText {
      *
      * @throws dev.kelpfs.identity.protocol.IamException LimitExceeded
      */
-    static void requireSize(Collection<String> documents, int mostCharacters) {
+    static void requireSize(Collection<String> documents, int maxLength) {
         long characters = documents.stream().flatMapToInt(String::chars).filter(character -> !Character.isWhitespace(character)).count();
-        if (characters <= mostCharacters) return;
-        throw IamError.LIMIT_EXCEEDED.failure("policy size is limited to " + mostCharacters + " characters, got " + characters);
+        if (characters <= maxLength) return;
+        throw IamError.LIMIT_EXCEEDED.failure("policy size is limited to " + maxLength + " characters, got " + characters);
     }
 
     /** Percent-encodes a document for use in a response. */

@@ -25,8 +25,8 @@ final class Providers {
     /** Tag naming the claim that lists the policies for sessions without a role. */
     static final String POLICY_TAG = "kelp:policy-claim";
     private static final String ARN = "OpenIDConnectProviderArn";
-    private static final int MOST_CHARACTERS = 200;
-    private static final int MOST_CLIENTS = 100;
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final int MAX_CLIENT_IDS = 100;
 
     private final IamFiles files;
     private final InstantSource clock;
@@ -47,8 +47,8 @@ final class Providers {
     /** Returns the provider for an issuer URL, or empty if none is registered. */
     Optional<StoredRecord<IamProvider>> find(String issuer) throws IOException {
         String name = IdentityProvider.nameOf(issuer);
-        boolean isPossible = !name.isEmpty() && name.length() <= MOST_CHARACTERS && !name.startsWith(".");
-        if (!isPossible) return Optional.empty();
+        boolean isValid = !name.isEmpty() && name.length() <= MAX_NAME_LENGTH && !name.startsWith(".");
+        if (!isValid) return Optional.empty();
         return files.find(RecordKind.PROVIDERS, name).filter(found -> found.record().getUrl().equals(issuer));
     }
 
@@ -56,11 +56,11 @@ final class Providers {
         return provider.details().getTagsList().stream().filter(tag -> tag.getKey().equals(key)).map(UserTag::getValue).findFirst();
     }
 
-    void create(Call call, ResponseDocument answer) throws IOException {
+    void create(Call call, ResponseDocument response) throws IOException {
         String url = call.form().required("Url");
         String name = IdentityProvider.nameOf(url);
-        if (!url.matches("https?://[A-Za-z0-9][\\x21-\\x7e&&[^?%]]*") || name.length() > MOST_CHARACTERS) {
-            throw IamError.INVALID_INPUT.failure("Url must be the issuer URL, such as https://id.example.com/path, with no query string and at" + " most " + MOST_CHARACTERS + " characters, got " + url);
+        if (!url.matches("https?://[A-Za-z0-9][\\x21-\\x7e&&[^?%]]*") || name.length() > MAX_NAME_LENGTH) {
+            throw IamError.INVALID_INPUT.failure("Url must be the issuer URL, such as https://id.example.com/path, with no query string and at" + " most " + MAX_NAME_LENGTH + " characters, got " + url);
         }
         IamProvider provider = IamProvider.newBuilder().setUrl(url).addAllClientIds(clients(call.form().texts("ClientIDList")))
                 .addAllThumbprints(call.form().texts("ThumbprintList")).build();
@@ -71,13 +71,13 @@ final class Providers {
                     .setPath("/").setCreated(clock.instant().getEpochSecond()).addAllTags(tags).build()));
             return name;
         });
-        answer.text(ARN, arn(name));
-        if (!tags.isEmpty()) IamTags.write(answer, tags);
+        response.text(ARN, arn(name));
+        if (!tags.isEmpty()) IamTags.write(response, tags);
     }
 
     private static List<String> clients(List<String> ids) {
-        if (ids.size() <= MOST_CLIENTS) return ids;
-        throw IamError.LIMIT_EXCEEDED.failure("a provider can have at most " + MOST_CLIENTS + " client IDs, got " + ids.size());
+        if (ids.size() <= MAX_CLIENT_IDS) return ids;
+        throw IamError.LIMIT_EXCEEDED.failure("a provider can have at most " + MAX_CLIENT_IDS + " client IDs, got " + ids.size());
     }
 
     private static List<UserTag> checked(List<UserTag> tags) {
@@ -91,23 +91,23 @@ final class Providers {
         return tags;
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
+    void get(Call call, ResponseDocument response) throws IOException {
         StoredRecord<IamProvider> provider = files.require(RecordKind.PROVIDERS, name(call));
         // AWS supports only https and omits the scheme.
-        answer.text("Url", provider.record().getUrl().replaceFirst("^https://", ""))
+        response.text("Url", provider.record().getUrl().replaceFirst("^https://", ""))
                 .texts("ClientIDList", provider.record().getClientIdsList())
                 .texts("ThumbprintList", provider.record().getThumbprintsList())
                 .time("CreateDate", Instant.ofEpochSecond(provider.details().getCreated()));
-        IamTags.write(answer, provider.details().getTagsList());
+        IamTags.write(response, provider.details().getTagsList());
     }
 
-    void list(Call call, ResponseDocument answer) throws IOException {
+    void list(Call call, ResponseDocument response) throws IOException {
         List<String> names = new ArrayList<>();
         files.list(RecordKind.PROVIDERS, "", provider -> names.add(provider.name()));
-        answer.list("OpenIDConnectProviderList", names, (member, name) -> member.text("Arn", arn(name)));
+        response.list("OpenIDConnectProviderList", names, (member, name) -> member.text("Arn", arn(name)));
     }
 
-    void delete(Call call, ResponseDocument answer) throws IOException {
+    void delete(Call call, ResponseDocument response) throws IOException {
         files.change(transaction -> {
             transaction.require(RecordKind.PROVIDERS, name(call));
             transaction.delete(RecordKind.PROVIDERS, name(call));
@@ -127,7 +127,7 @@ final class Providers {
                 .clearClientIds().addAllClientIds(clients(change.apply(provider.record().getClientIdsList()))).build()));
     }
 
-    void addClient(Call call, ResponseDocument answer) throws IOException {
+    void addClient(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("ClientID");
         changeClients(call, old -> {
             List<String> all = new ArrayList<>(old);
@@ -136,16 +136,16 @@ final class Providers {
         });
     }
 
-    void removeClient(Call call, ResponseDocument answer) throws IOException {
+    void removeClient(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("ClientID");
         changeClients(call, old -> {
-            List<String> left = old.stream().filter(each -> !each.equals(id)).toList();
-            if (!left.isEmpty() || old.isEmpty()) return left;
+            List<String> remaining = old.stream().filter(each -> !each.equals(id)).toList();
+            if (!remaining.isEmpty() || old.isEmpty()) return remaining;
             throw IamError.INVALID_INPUT.failure("cannot remove the last client ID " + id + "; without one, tokens issued to any application would be accepted");
         });
     }
 
-    void updateThumbprints(Call call, ResponseDocument answer) throws IOException {
+    void updateThumbprints(Call call, ResponseDocument response) throws IOException {
         List<String> thumbprints = call.form().texts("ThumbprintList");
         change(call, provider -> provider.with(
                 provider.record().toBuilder().clearThumbprints().addAllThumbprints(thumbprints).build()));
@@ -158,19 +158,19 @@ final class Providers {
         }));
     }
 
-    void tag(Call call, ResponseDocument answer) throws IOException {
+    void tag(Call call, ResponseDocument response) throws IOException {
         List<UserTag> tags = checked(IamTags.of(call.form()));
         changeTags(call, old -> IamTags.with(old, tags));
     }
 
-    void untag(Call call, ResponseDocument answer) throws IOException {
+    void untag(Call call, ResponseDocument response) throws IOException {
         List<String> keys = call.form().texts("TagKeys");
         changeTags(call, old -> IamTags.without(old, keys));
     }
 
-    void tags(Call call, ResponseDocument answer) throws IOException {
-        IamTags.write(answer, files.require(RecordKind.PROVIDERS, name(call)).details().getTagsList());
-        answer.text("IsTruncated", false);
+    void tags(Call call, ResponseDocument response) throws IOException {
+        IamTags.write(response, files.require(RecordKind.PROVIDERS, name(call)).details().getTagsList());
+        response.text("IsTruncated", false);
     }
 
     /** Returns the provider settings needed to verify its tokens. */

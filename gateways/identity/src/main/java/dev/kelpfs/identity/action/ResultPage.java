@@ -20,8 +20,8 @@ import java.util.function.Predicate;
  * @param next the marker for the next page; empty on the last page
  */
 record ResultPage<T>(List<T> items, String next) {
-    private static final int MOST = 1000;
-    private static final int USUAL = 100;
+    private static final int MAX_ITEMS = 1000;
+    private static final int DEFAULT_ITEMS = 100;
 
     ResultPage {
         items = List.copyOf(items);
@@ -33,32 +33,32 @@ record ResultPage<T>(List<T> items, String next) {
      * @param filter selects the records to include
      */
     static <M extends Message> ResultPage<StoredRecord<M>> of(
-            IamFiles files, RecordKind<M> kind, CallParameters form, Predicate<StoredRecord<M>> wanted) throws IOException {
-        int most = form.number("MaxItems", 1, MOST, USUAL);
+            IamFiles files, RecordKind<M> kind, CallParameters form, Predicate<StoredRecord<M>> filter) throws IOException {
+        int maxItems = form.number("MaxItems", 1, MAX_ITEMS, DEFAULT_ITEMS);
         String path = form.text("PathPrefix");
         List<StoredRecord<M>> found = new ArrayList<>();
         files.list(kind, form.text("Marker"), record -> {
-            if (record.details().getPath().startsWith(path) && wanted.test(record)) found.add(record);
-            return found.size() <= most;
+            if (record.details().getPath().startsWith(path) && filter.test(record)) found.add(record);
+            return found.size() <= maxItems;
         });
-        return cut(found, most, StoredRecord::name);
+        return truncate(found, maxItems, StoredRecord::name);
     }
 
     /** Returns a page of an in-memory collection, in name order. */
     static <T> ResultPage<T> of(Collection<T> all, Function<T, String> name, CallParameters form) {
-        int most = form.number("MaxItems", 1, MOST, USUAL);
-        List<T> behind = all.stream().filter(item -> name.apply(item).compareTo(form.text("Marker")) > 0)
-                .sorted((first, second) -> name.apply(first).compareTo(name.apply(second))).limit(most + 1L).toList();
-        return cut(behind, most, name);
+        int maxItems = form.number("MaxItems", 1, MAX_ITEMS, DEFAULT_ITEMS);
+        List<T> afterMarker = all.stream().filter(item -> name.apply(item).compareTo(form.text("Marker")) > 0)
+                .sorted((first, second) -> name.apply(first).compareTo(name.apply(second))).limit(maxItems + 1L).toList();
+        return truncate(afterMarker, maxItems, name);
     }
 
-    private static <T> ResultPage<T> cut(List<T> found, int most, Function<T, String> name) {
-        if (found.size() <= most) return new ResultPage<>(found, "");
-        return new ResultPage<>(found.subList(0, most), name.apply(found.get(most - 1)));
+    private static <T> ResultPage<T> truncate(List<T> found, int maxItems, Function<T, String> name) {
+        if (found.size() <= maxItems) return new ResultPage<>(found, "");
+        return new ResultPage<>(found.subList(0, maxItems), name.apply(found.get(maxItems - 1)));
     }
 
     /** Writes the truncation flag and the next marker. */
-    void end(ResponseDocument answer) {
-        answer.text("IsTruncated", !next.isEmpty()).textIfAny("Marker", next);
+    void end(ResponseDocument response) {
+        response.text("IsTruncated", !next.isEmpty()).textIfAny("Marker", next);
     }
 }

@@ -4,7 +4,7 @@ import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.stored.IamFiles;
-import dev.kelpfs.identity.stored.NewKeys;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.identity.stored.StoredRecord;
@@ -22,17 +22,17 @@ import java.util.function.UnaryOperator;
 /** IAM actions on roles, which callers assume temporarily. Role policies are handled by {@link HeldPolicies}. */
 final class Roles {
     static final String NAME = "RoleName";
-    static final int NAME_CHARACTERS = 64;
-    private static final int LEAST_SECONDS = 3600;
-    private static final int MOST_SECONDS = 43_200;
-    private static final int MOST_DESCRIPTION = 1000;
+    static final int MAX_NAME_LENGTH = 64;
+    private static final int MIN_SESSION_SECONDS = 3600;
+    private static final int MAX_SESSION_SECONDS = 43_200;
+    private static final int MAX_DESCRIPTION_LENGTH = 1000;
 
     private final IamFiles files;
     private final StoredIdentities identities;
-    private final NewKeys newKeys;
+    private final CredentialGenerator newKeys;
     private final InstantSource clock;
 
-    Roles(IamFiles files, StoredIdentities identities, NewKeys newKeys, InstantSource clock) {
+    Roles(IamFiles files, StoredIdentities identities, CredentialGenerator newKeys, InstantSource clock) {
         this.files = files;
         this.identities = identities;
         this.newKeys = newKeys;
@@ -40,13 +40,13 @@ final class Roles {
     }
 
     private static String name(Call call) {
-        return call.form().name(NAME, NAME_CHARACTERS);
+        return call.form().name(NAME, MAX_NAME_LENGTH);
     }
 
-    void create(Call call, ResponseDocument answer) throws IOException {
+    void create(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
         if (call.form().has("PermissionsBoundary")) throw IamError.NOT_IMPLEMENTED.failure("permissions boundaries are not supported");
-        IamRole record = trusting(IamRole.newBuilder().setName(name).setMaxSessionSeconds(seconds(call)),
+        IamRole record = withTrustPolicy(IamRole.newBuilder().setName(name).setMaxSessionSeconds(seconds(call)),
                 PolicyText.trust(call.form(), "AssumeRolePolicyDocument"));
         StoredRecord<IamRole> role = new StoredRecord<>(name, record, IamDetails.newBuilder()
                 .setId(newKeys.id("AROA")).setPath(call.form().path("Path")).setCreated(clock.instant().getEpochSecond())
@@ -56,24 +56,24 @@ final class Roles {
             transaction.put(RecordKind.ROLES, role);
             return name;
         });
-        answer.open("Role", made -> write(made, role, true));
+        response.open("Role", element -> write(element, role, true));
     }
 
     private static int seconds(Call call) {
-        return call.form().number("MaxSessionDuration", LEAST_SECONDS, MOST_SECONDS, LEAST_SECONDS);
+        return call.form().number("MaxSessionDuration", MIN_SESSION_SECONDS, MAX_SESSION_SECONDS, MIN_SESSION_SECONDS);
     }
 
     private static String description(Call call) {
         String text = call.form().text("Description");
-        if (text.length() <= MOST_DESCRIPTION) return text;
-        throw IamError.VALIDATION_ERROR.failure("Description is limited to " + MOST_DESCRIPTION + " characters, got " + text.length());
+        if (text.length() <= MAX_DESCRIPTION_LENGTH) return text;
+        throw IamError.VALIDATION_ERROR.failure("Description is limited to " + MAX_DESCRIPTION_LENGTH + " characters, got " + text.length());
     }
 
     /**
      * Sets the trust policy and records the IDs of the trusted users, so that a user created later with the same name
      * is not trusted.
      */
-    private IamRole trusting(IamRole.Builder role, String document) {
+    private IamRole withTrustPolicy(IamRole.Builder role, String document) {
         Map<String, String> ids = new HashMap<>();
         for (String principal : Policy.ofRole(document).principals()) {
             identities.get().userOf(principal).ifPresent(known -> ids.put(principal, known.principal().id()));
@@ -81,24 +81,24 @@ final class Roles {
         return role.setTrustPolicy(document).clearTrustedIds().putAllTrustedIds(ids).build();
     }
 
-    void write(ResponseDocument answer, StoredRecord<IamRole> role, boolean isWhole) {
-        answer.text("Path", role.details().getPath()).text("RoleName", role.name()).text("RoleId", role.details().getId())
+    void write(ResponseDocument response, StoredRecord<IamRole> role, boolean includeTags) {
+        response.text("Path", role.details().getPath()).text("RoleName", role.name()).text("RoleId", role.details().getId())
                 .text("Arn", new Arns(files.account()).of(RecordKind.ROLES, role))
                 .time("CreateDate", Instant.ofEpochSecond(role.details().getCreated()))
                 .text("AssumeRolePolicyDocument", PolicyText.encoded(role.record().getTrustPolicy()))
                 .textIfAny("Description", role.details().getDescription())
                 .text("MaxSessionDuration", role.record().getMaxSessionSeconds());
-        if (isWhole && role.details().getTagsCount() > 0) IamTags.write(answer, role.details().getTagsList());
+        if (includeTags && role.details().getTagsCount() > 0) IamTags.write(response, role.details().getTagsList());
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
+    void get(Call call, ResponseDocument response) throws IOException {
         StoredRecord<IamRole> role = files.require(RecordKind.ROLES, name(call));
-        answer.open("Role", found -> write(found, role, true));
+        response.open("Role", found -> write(found, role, true));
     }
 
-    void list(Call call, ResponseDocument answer) throws IOException {
+    void list(Call call, ResponseDocument response) throws IOException {
         ResultPage<StoredRecord<IamRole>> page = ResultPage.of(files, RecordKind.ROLES, call.form(), all -> true);
-        page.end(answer.list("Roles", page.items(), (member, role) -> write(member, role, false)));
+        page.end(response.list("Roles", page.items(), (member, role) -> write(member, role, false)));
     }
 
     private StoredRecord<IamRole> change(Call call, UnaryOperator<StoredRecord<IamRole>> change) throws IOException {
@@ -109,7 +109,7 @@ final class Roles {
         });
     }
 
-    void update(Call call, ResponseDocument answer) throws IOException {
+    void update(Call call, ResponseDocument response) throws IOException {
         int seconds = seconds(call);
         change(call, role -> {
             IamRole record = call.form().has("MaxSessionDuration")
@@ -119,18 +119,18 @@ final class Roles {
         });
     }
 
-    void updateDescription(Call call, ResponseDocument answer) throws IOException {
+    void updateDescription(Call call, ResponseDocument response) throws IOException {
         StoredRecord<IamRole> changed = change(call, role -> role.withDetails(details -> details.setDescription(description(call))));
-        answer.open("Role", role -> write(role, changed, true));
+        response.open("Role", role -> write(role, changed, true));
     }
 
-    void updateTrust(Call call, ResponseDocument answer) throws IOException {
+    void updateTrust(Call call, ResponseDocument response) throws IOException {
         String document = PolicyText.trust(call.form(), PolicyText.DOCUMENT);
-        change(call, role -> role.with(trusting(role.record().toBuilder(), document)));
+        change(call, role -> role.with(withTrustPolicy(role.record().toBuilder(), document)));
     }
 
     /** Deletes a role, which invalidates all of its sessions. */
-    void delete(Call call, ResponseDocument answer) throws IOException {
+    void delete(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
         files.change(transaction -> {
             IamRole role = transaction.require(RecordKind.ROLES, name).record();
@@ -142,7 +142,7 @@ final class Roles {
         });
     }
 
-    void tag(Call call, ResponseDocument answer) throws IOException {
+    void tag(Call call, ResponseDocument response) throws IOException {
         List<UserTag> tags = IamTags.of(call.form());
         change(call, role -> role.withDetails(details -> {
             List<UserTag> all = IamTags.with(details.getTagsList(), tags);
@@ -150,16 +150,16 @@ final class Roles {
         }));
     }
 
-    void untag(Call call, ResponseDocument answer) throws IOException {
+    void untag(Call call, ResponseDocument response) throws IOException {
         List<String> keys = call.form().texts("TagKeys");
         change(call, role -> role.withDetails(details -> {
-            List<UserTag> left = IamTags.without(details.getTagsList(), keys);
-            return details.clearTags().addAllTags(left);
+            List<UserTag> remaining = IamTags.without(details.getTagsList(), keys);
+            return details.clearTags().addAllTags(remaining);
         }));
     }
 
-    void tags(Call call, ResponseDocument answer) throws IOException {
-        IamTags.write(answer, files.require(RecordKind.ROLES, name(call)).details().getTagsList());
-        answer.text("IsTruncated", false);
+    void tags(Call call, ResponseDocument response) throws IOException {
+        IamTags.write(response, files.require(RecordKind.ROLES, name(call)).details().getTagsList());
+        response.text("IsTruncated", false);
     }
 }

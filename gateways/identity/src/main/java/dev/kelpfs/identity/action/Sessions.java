@@ -23,16 +23,16 @@ import java.util.Optional;
 
 /** STS actions, which issue temporary credentials. */
 final class Sessions {
-    private static final int LEAST_SECONDS = 900;
-    private static final int USUAL_SECONDS = 3600;
-    private static final int MOST_ROLE_SECONDS = 43_200;
-    private static final int USUAL_USER_SECONDS = 43_200;
-    private static final int MOST_USER_SECONDS = 129_600;
-    private static final int MOST_POLICY_CHARACTERS = 2048;
-    private static final int MOST_POLICIES = 10;
-    private static final int MOST_TOKEN_CHARACTERS = 6000;
-    private static final int NAME_CHARACTERS = 64;
-    private static final int STRANGER_CHARACTERS = 32;
+    private static final int MIN_SECONDS = 900;
+    private static final int DEFAULT_SECONDS = 3600;
+    private static final int MAX_ROLE_SECONDS = 43_200;
+    private static final int DEFAULT_USER_SECONDS = 43_200;
+    private static final int MAX_USER_SECONDS = 129_600;
+    private static final int MAX_POLICY_LENGTH = 2048;
+    private static final int MAX_POLICIES = 10;
+    private static final int MAX_TOKEN_LENGTH = 6000;
+    private static final int MAX_NAME_LENGTH = 64;
+    private static final int MAX_FEDERATED_NAME_LENGTH = 32;
 
     private final StoredIdentities identities;
     private final InstantSource clock;
@@ -42,10 +42,10 @@ final class Sessions {
         this.clock = clock;
     }
 
-    void callerIdentity(Call call, ResponseDocument answer) {
+    void callerIdentity(Call call, ResponseDocument response) {
         if (call.isAnonymous()) throw unsigned();
         Principal caller = call.caller().principal();
-        answer.text("UserId", caller.id()).text("Account", caller.account()).text("Arn", caller.arn());
+        response.text("UserId", caller.id()).text("Account", caller.account()).text("Arn", caller.arn());
     }
 
     private static String sessionName(Call call) {
@@ -56,10 +56,10 @@ final class Sessions {
         return IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
     }
 
-    void assumeRole(Call call, ResponseDocument answer) throws IOException {
+    void assumeRole(Call call, ResponseDocument response) throws IOException {
         CallParameters form = call.form();
-        String name = form.optionalName("RoleSessionName", NAME_CHARACTERS).orElse(sessionName(call));
-        IamSession.Builder session = ofCaller(call).setName(name).setSourceIdentity(form.text("SourceIdentity"));
+        String name = form.optionalName("RoleSessionName", MAX_NAME_LENGTH).orElse(sessionName(call));
+        IamSession.Builder session = newSession(call).setName(name).setSourceIdentity(form.text("SourceIdentity"));
         List<UserTag> tags = IamTags.of(form);
         if (IamTags.without(session.getTagsList(), tags.stream().map(UserTag::getKey).toList()).size() < session.getTagsCount()) {
             throw IamError.INVALID_INPUT.failure("a transitive session tag cannot be overridden");
@@ -69,32 +69,32 @@ final class Sessions {
         if (form.text("RoleArn").isEmpty()) {
             limit(session, form, IamAccount.of(call.caller()));
             // MinIO clients request a session with their own permissions.
-            PolicyRequest asked = request(call, call.caller().principal().arn(), "sts:AssumeRole");
-            if (call.caller().decide(asked) == Decision.DENY) throw refused(call);
+            PolicyRequest policyRequest = request(call, call.caller().principal().arn(), "sts:AssumeRole");
+            if (call.caller().decide(policyRequest) == Decision.DENY) throw accessDenied(call);
             requireUser(call);
-            respond(answer, session, seconds(form, Optional.empty()), Optional.empty());
+            respond(response, session, seconds(form, Optional.empty()), Optional.empty());
             return;
         }
-        Role role = role(form.text("RoleArn")).filter(found -> isTrusted(call, found, session)).orElseThrow(() -> refused(call));
+        Role role = role(form.text("RoleArn")).filter(found -> isTrusted(call, found, session)).orElseThrow(() -> accessDenied(call));
         limit(session, form, IamAccount.of(role));
         // As in AWS, a session cannot extend its lifetime through role chaining.
-        int most = call.caller().principal().isUser() ? role.maxSessionSeconds() : USUAL_SECONDS;
+        int maxSeconds = call.caller().principal().isUser() ? role.maxSessionSeconds() : DEFAULT_SECONDS;
         session.setRole(role.name()).setRoleId(role.id());
-        respond(answer, session, form.number("DurationSeconds", LEAST_SECONDS, most, USUAL_SECONDS), Optional.of(role));
+        respond(response, session, form.number("DurationSeconds", MIN_SECONDS, maxSeconds, DEFAULT_SECONDS), Optional.of(role));
     }
 
     /**
      * Returns the same error for a missing role as for one that does not trust the caller, to prevent role name
      * enumeration.
      */
-    private static RuntimeException refused(Call call) {
+    private static RuntimeException accessDenied(Call call) {
         String role = call.form().text("RoleArn");
         return IamError.ACCESS_DENIED.failure("User: " + call.caller().principal().arn() + " is not authorized to perform: sts:"
                 + call.action() + (role.isEmpty() ? "" : " on resource: " + role));
     }
 
     Optional<Role> role(String arn) {
-        return identities.orReloaded(arn, () -> identities.get().roleOf(arn));
+        return identities.findOrReload(arn, () -> identities.get().roleOf(arn));
     }
 
     /**
@@ -111,10 +111,10 @@ final class Sessions {
     private static boolean isTrusted(Call call, Role role, String action) {
         Identity caller = call.caller();
         Principal principal = caller.principal();
-        PolicyRequest asked = new PolicyRequest(List.of(), action, role.arn(),
+        PolicyRequest policyRequest = new PolicyRequest(List.of(), action, role.arn(),
                 key -> role.tagValue(key).map(List::of).orElseGet(() -> call.values(key)));
-        Decision own = caller.decide(asked);
-        if (own == Decision.DENY || !caller.isWithinLimits(asked)) return false;
+        Decision own = caller.decide(policyRequest);
+        if (own == Decision.DENY || !caller.isWithinLimits(policyRequest)) return false;
         List<String> direct = new ArrayList<>(principal.ownNames());
         direct.addAll(principal.roleNames());
         // The name may since have been reused by a different user.
@@ -123,8 +123,8 @@ final class Sessions {
         direct.removeAll(account);
         List<String> all = new ArrayList<>(direct);
         all.addAll(account);
-        if (role.trust().decide(asked.by(all)) != Decision.ALLOW) return false;
-        return own == Decision.ALLOW || caller.isAdministrator() || role.trust().decide(asked.by(direct)) == Decision.ALLOW;
+        if (role.trust().decide(policyRequest.withPrincipals(all)) != Decision.ALLOW) return false;
+        return own == Decision.ALLOW || caller.isAdministrator() || role.trust().decide(policyRequest.withPrincipals(direct)) == Decision.ALLOW;
     }
 
     private static PolicyRequest request(Call call, String resource, String action) {
@@ -132,19 +132,19 @@ final class Sessions {
     }
 
     /** Starts building a session that is valid only as long as the caller's access key. */
-    private IamSession.Builder ofCaller(Call call) {
+    private IamSession.Builder newSession(Call call) {
         if (call.isAnonymous()) throw unsigned();
         if (call.accessKeyId().isEmpty()) {
             throw IamError.ACCESS_DENIED.failure(
                     "a session requires an access key; sign the call with the key that the server printed" + " at startup");
         }
         IamSession.Builder session = IamSession.newBuilder();
-        Optional<IamSession> before = identities.session(call.sessionToken());
-        if (before.isEmpty()) return session.setUser(call.caller().name()).setUserKey(call.accessKeyId());
-        List<UserTag> kept = before.get().getTagsList().stream()
-                .filter(tag -> before.get().getTransitiveTagsList().contains(tag.getKey())).toList();
-        return session.setUser(before.get().getUser()).setUserKey(before.get().getUserKey()).addAllTags(kept)
-                .addAllTransitiveTags(before.get().getTransitiveTagsList());
+        Optional<IamSession> parent = identities.session(call.sessionToken());
+        if (parent.isEmpty()) return session.setUser(call.caller().name()).setUserKey(call.accessKeyId());
+        List<UserTag> inherited = parent.get().getTagsList().stream()
+                .filter(tag -> parent.get().getTransitiveTagsList().contains(tag.getKey())).toList();
+        return session.setUser(parent.get().getUser()).setUserKey(parent.get().getUserKey()).addAllTags(inherited)
+                .addAllTransitiveTags(parent.get().getTransitiveTagsList());
     }
 
     /**
@@ -155,16 +155,16 @@ final class Sessions {
     void limit(IamSession.Builder session, CallParameters form, IamAccount account) {
         if (!form.text("Policy").isEmpty()) {
             String document = PolicyText.of(form, "Policy");
-            if (document.length() > MOST_POLICY_CHARACTERS) {
-                throw IamError.PACKED_POLICY_TOO_LARGE.failure("Policy is limited to " + MOST_POLICY_CHARACTERS + " characters, got " + document.length());
+            if (document.length() > MAX_POLICY_LENGTH) {
+                throw IamError.PACKED_POLICY_TOO_LARGE.failure("Policy is limited to " + MAX_POLICY_LENGTH + " characters, got " + document.length());
             }
             session.addPolicies(document);
         }
         List<CallParameters> arns = form.forms("PolicyArns");
-        if (arns.size() > MOST_POLICIES) throw IamError.VALIDATION_ERROR.failure("PolicyArns is limited to " + MOST_POLICIES + " members");
+        if (arns.size() > MAX_POLICIES) throw IamError.VALIDATION_ERROR.failure("PolicyArns is limited to " + MAX_POLICIES + " members");
         for (CallParameters arn : arns) {
             String name = account.stored(new Arns(account).policyName(arn.required("arn")));
-            Optional<Policy> policy = identities.orReloaded("policy/" + name, () -> identities.get().policy(name));
+            Optional<Policy> policy = identities.findOrReload("policy/" + name, () -> identities.get().policy(name));
             if (policy.isEmpty()) throw IamError.NO_SUCH_ENTITY.failure("policy " + arn.required("arn") + " does not exist");
             session.addPolicyNames(name);
         }
@@ -176,13 +176,13 @@ final class Sessions {
      * @param role the role whose maximum duration applies; without one the maximum is 12 hours
      */
     int seconds(CallParameters form, Optional<Role> role) {
-        return form.number("DurationSeconds", LEAST_SECONDS, role.map(Role::maxSessionSeconds).orElse(MOST_ROLE_SECONDS), USUAL_SECONDS);
+        return form.number("DurationSeconds", MIN_SECONDS, role.map(Role::maxSessionSeconds).orElse(MAX_ROLE_SECONDS), DEFAULT_SECONDS);
     }
 
-    void sessionToken(Call call, ResponseDocument answer) throws IOException {
-        IamSession.Builder session = ofCaller(call).setName(sessionName(call));
+    void sessionToken(Call call, ResponseDocument response) throws IOException {
+        IamSession.Builder session = newSession(call).setName(sessionName(call));
         requireUser(call);
-        respond(answer, session, call.form().number("DurationSeconds", LEAST_SECONDS, MOST_USER_SECONDS, USUAL_USER_SECONDS),
+        respond(response, session, call.form().number("DurationSeconds", MIN_SECONDS, MAX_USER_SECONDS, DEFAULT_USER_SECONDS),
                 Optional.empty());
     }
 
@@ -191,32 +191,32 @@ final class Sessions {
         throw IamError.ACCESS_DENIED.failure("Cannot call " + call.action() + " with session credentials; sign with a user's access key");
     }
 
-    void federationToken(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name("Name", STRANGER_CHARACTERS);
-        IamSession.Builder session = ofCaller(call).setName(name).setFederated(true).addAllTags(IamTags.of(call.form()));
+    void federationToken(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name("Name", MAX_FEDERATED_NAME_LENGTH);
+        IamSession.Builder session = newSession(call).setName(name).setFederated(true).addAllTags(IamTags.of(call.form()));
         requireUser(call);
         limit(session, call.form(), IamAccount.of(call.caller()));
-        respond(answer, session, call.form().number("DurationSeconds", LEAST_SECONDS, MOST_USER_SECONDS, USUAL_USER_SECONDS),
+        respond(response, session, call.form().number("DurationSeconds", MIN_SECONDS, MAX_USER_SECONDS, DEFAULT_USER_SECONDS),
                 Optional.empty());
         String account = call.caller().principal().account();
-        answer.open("FederatedUser", user -> user.text("FederatedUserId", account + ":" + name)
+        response.open("FederatedUser", user -> user.text("FederatedUserId", account + ":" + name)
                 .text("Arn", "arn:aws:sts::" + account + ":federated-user/" + name));
     }
 
-    void respond(ResponseDocument answer, IamSession.Builder session, int seconds, Optional<Role> role) throws IOException {
+    void respond(ResponseDocument response, IamSession.Builder session, int seconds, Optional<Role> role) throws IOException {
         long now = clock.instant().getEpochSecond();
         SignedSession signed = identities.sign(session.setIssued(now).setExpires(now + seconds));
         int size = signed.token().length();
-        if (size > MOST_TOKEN_CHARACTERS) {
-            throw IamError.PACKED_POLICY_TOO_LARGE.failure("session policies and tags exceed the combined size limit by " + 100 * (size - MOST_TOKEN_CHARACTERS) / MOST_TOKEN_CHARACTERS + " percent");
+        if (size > MAX_TOKEN_LENGTH) {
+            throw IamError.PACKED_POLICY_TOO_LARGE.failure("session policies and tags exceed the combined size limit by " + 100 * (size - MAX_TOKEN_LENGTH) / MAX_TOKEN_LENGTH + " percent");
         }
-        answer.open("Credentials", keys -> keys.text("AccessKeyId", signed.key().id()).text("SecretAccessKey", signed.key().secret())
+        response.open("Credentials", keys -> keys.text("AccessKeyId", signed.key().id()).text("SecretAccessKey", signed.key().secret())
                 .text("SessionToken", signed.token()).time("Expiration", signed.expires()));
-        role.ifPresent(assumed -> answer.open("AssumedRoleUser", user -> user.text("AssumedRoleId", assumed.id() + ":" + session.getName())
+        role.ifPresent(assumed -> response.open("AssumedRoleUser", user -> user.text("AssumedRoleId", assumed.id() + ":" + session.getName())
                 .text("Arn", "arn:aws:sts::" + assumed.accountNumber() + ":assumed-role/" + assumed.shortName() + "/"
                         + session.getName())));
         if (session.getPoliciesCount() + session.getPolicyNamesCount() + session.getTagsCount() > 0) {
-            answer.text("PackedPolicySize", Math.ceilDiv(100 * size, MOST_TOKEN_CHARACTERS));
+            response.text("PackedPolicySize", Math.ceilDiv(100 * size, MAX_TOKEN_LENGTH));
         }
     }
 }

@@ -31,8 +31,8 @@ import java.util.function.Function;
  * policy passed in the call ({@code ResourcePolicy}) is considered, not the stored one.
  */
 final class Simulation {
-    private static final int MOST_PAIRS = 1000;
-    private static final String ARN_OF_S3 = "arn:aws:s3:::";
+    private static final int MAX_PAIRS = 1000;
+    private static final String S3_ARN_PREFIX = "arn:aws:s3:::";
 
     private final StoredIdentities identities;
     private final Function<String, Optional<ActionKind>> kinds;
@@ -51,13 +51,13 @@ final class Simulation {
     }
 
     /** Simulates the permissions of a user or role. */
-    void ofPrincipal(Call call, ResponseDocument answer) throws IOException {
+    void simulatePrincipal(Call call, ResponseDocument response) throws IOException {
         String arn = call.form().required("PolicySourceArn");
         Identities all = identities.latest();
         Optional<Identity> found = arn.contains(":role/") ? all.roleOf(arn).map(Simulation::ofRole) : all.userOf(arn);
-        Identity who = found.filter(known -> IamAccount.of(known).separate().equals(account.separate()))
+        Identity identity = found.filter(known -> IamAccount.of(known).separate().equals(account.separate()))
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("user or role " + arn + " does not exist"));
-        respond(call, answer, who);
+        respond(call, response, identity);
     }
 
     private static Identity ofRole(Role role) {
@@ -65,19 +65,19 @@ final class Simulation {
     }
 
     /** Simulates the policies passed in the call, independent of any principal. */
-    void ofPolicies(Call call, ResponseDocument answer) {
+    void simulatePolicies(Call call, ResponseDocument response) {
         if (call.form().texts("PolicyInputList").isEmpty()) throw IamError.VALIDATION_ERROR.failure("PolicyInputList is missing");
-        respond(call, answer, Identity.of("nobody", new Identity.Account("nobody", "nobody"), List.of()));
+        respond(call, response, Identity.of("nobody", new Identity.Account("nobody", "nobody"), List.of()));
     }
 
-    private void respond(Call call, ResponseDocument answer, Identity who) {
+    private void respond(Call call, ResponseDocument response, Identity identity) {
         CallParameters form = call.form();
-        List<Policy> policies = new ArrayList<>(who.policies().all());
+        List<Policy> policies = new ArrayList<>(identity.policies().all());
         List<String> inputs = form.texts("PolicyInputList");
         for (int i = 0; i < inputs.size(); i++) {
             policies.add(PolicyText.parsed(inputs.get(i), Policy::ofIdentity).named("PolicyInputList." + (i + 1)));
         }
-        Optional<Policy> ofResource = Optional.of(form.text("ResourcePolicy")).filter(text -> !text.isEmpty())
+        Optional<Policy> resourcePolicy = Optional.of(form.text("ResourcePolicy")).filter(text -> !text.isEmpty())
                 .map(text -> PolicyText.parsed(text, Policy::parse).named("ResourcePolicy"));
         Map<String, List<String>> keys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (CallParameters entry : form.forms("ContextEntries")) {
@@ -86,13 +86,13 @@ final class Simulation {
         List<String> actions = form.texts("ActionNames");
         List<String> resources = form.has("ResourceArns.member.1") ? form.texts("ResourceArns") : List.of("*");
         if (actions.isEmpty()) throw IamError.VALIDATION_ERROR.failure("ActionNames is missing");
-        if (actions.size() * resources.size() > MOST_PAIRS) {
-            throw IamError.VALIDATION_ERROR.failure("at most " + MOST_PAIRS + " action/resource pairs are allowed, got " + actions.size() * resources.size());
+        if (actions.size() * resources.size() > MAX_PAIRS) {
+            throw IamError.VALIDATION_ERROR.failure("at most " + MAX_PAIRS + " action/resource pairs are allowed, got " + actions.size() * resources.size());
         }
-        Identity asked = who.with(policies);
+        Identity simulated = identity.with(policies);
         List<String[]> pairs = new ArrayList<>();
         for (String action : actions) resources.forEach(resource -> pairs.add(new String[] {action, resource}));
-        answer.list("EvaluationResults", pairs, (member, pair) -> write(member, evaluate(asked, ofResource, keys, pair[0], pair[1])))
+        response.list("EvaluationResults", pairs, (member, pair) -> write(member, evaluate(simulated, resourcePolicy, keys, pair[0], pair[1])))
                 .text("IsTruncated", false);
     }
 
@@ -104,18 +104,18 @@ final class Simulation {
     private record Result(String action, String resource, String decision, Optional<Reason> reason, Set<String> missing) {}
 
     private Result evaluate(
-            Identity who, Optional<Policy> ofResource, Map<String, List<String>> given, String action, String resource) {
+            Identity identity, Optional<Policy> resourcePolicy, Map<String, List<String>> context, String action, String resource) {
         Set<String> missing = new TreeSet<>();
-        PolicyRequest request = new PolicyRequest(names(who.principal()), action, resource, key -> {
-            List<String> values = Optional.ofNullable(given.get(key)).or(() -> ofCaller(who, key)).orElse(List.of());
+        PolicyRequest request = new PolicyRequest(names(identity.principal()), action, resource, key -> {
+            List<String> values = Optional.ofNullable(context.get(key)).or(() -> callerValues(identity, key)).orElse(List.of());
             if (values.isEmpty()) missing.add(key);
             return values;
         });
-        Optional<Reason> own = who.explain(request);
-        Optional<Reason> ofBucket = ofResource.flatMap(policy -> policy.explain(request));
-        Optional<Reason> denial = own.or(() -> ofBucket).filter(reason -> reason.decision() == Decision.DENY)
-                .or(() -> ofBucket.filter(reason -> reason.decision() == Decision.DENY));
-        Optional<Reason> reason = denial.or(() -> own).or(() -> ofBucket).or(() -> byAction(who, action, resource));
+        Optional<Reason> own = identity.explain(request);
+        Optional<Reason> bucketReason = resourcePolicy.flatMap(policy -> policy.explain(request));
+        Optional<Reason> denial = own.or(() -> bucketReason).filter(reason -> reason.decision() == Decision.DENY)
+                .or(() -> bucketReason.filter(reason -> reason.decision() == Decision.DENY));
+        Optional<Reason> reason = denial.or(() -> own).or(() -> bucketReason).or(() -> byAction(identity, action, resource));
         String decision = reason.isEmpty() ? "implicitDeny" : denial.isPresent() ? "explicitDeny" : "allowed";
         return new Result(action, resource, decision, reason, missing);
     }
@@ -127,29 +127,29 @@ final class Simulation {
         return names;
     }
 
-    private static Optional<List<String>> ofCaller(Identity who, String key) {
+    private static Optional<List<String>> callerValues(Identity identity, String key) {
         return switch (key) {
-            case "aws:username" -> who.principal().isUser() ? Optional.of(List.of(who.name())) : Optional.empty();
-            case "aws:userid" -> Optional.of(List.of(who.principal().id()));
-            case "aws:principalarn" -> Optional.of(List.of(who.principal().arn()));
-            case "aws:principalaccount" -> Optional.of(List.of(who.principal().account()));
-            default -> Optional.ofNullable(who.principal().keys().get(key));
+            case "aws:username" -> identity.principal().isUser() ? Optional.of(List.of(identity.name())) : Optional.empty();
+            case "aws:userid" -> Optional.of(List.of(identity.principal().id()));
+            case "aws:principalarn" -> Optional.of(List.of(identity.principal().arn()));
+            case "aws:principalaccount" -> Optional.of(List.of(identity.principal().account()));
+            default -> Optional.ofNullable(identity.principal().keys().get(key));
         };
     }
 
     /** Evaluates the identity's non-policy actions, such as {@code Read:pictures}. */
-    private Optional<Reason> byAction(Identity who, String action, String resource) {
-        String place = resource.startsWith(ARN_OF_S3) ? resource.substring(ARN_OF_S3.length()) : "";
-        int slash = place.indexOf('/');
-        String bucket = slash < 0 ? place : place.substring(0, slash);
+    private Optional<Reason> byAction(Identity identity, String action, String resource) {
+        String path = resource.startsWith(S3_ARN_PREFIX) ? resource.substring(S3_ARN_PREFIX.length()) : "";
+        int slash = path.indexOf('/');
+        String bucket = slash < 0 ? path : path.substring(0, slash);
         Optional<ActionKind> kind = kinds.apply(action.toLowerCase(Locale.ROOT));
-        boolean isAllowed = who.isAdministrator()
-                || (kind.isPresent() && who.isAllowed(kind.get(), bucket, slash < 0 ? "" : place.substring(slash + 1)));
-        return isAllowed ? Optional.of(new Reason(Decision.ALLOW, who.name(), "actions")) : Optional.empty();
+        boolean isAllowed = identity.isAdministrator()
+                || (kind.isPresent() && identity.isAllowed(kind.get(), bucket, slash < 0 ? "" : path.substring(slash + 1)));
+        return isAllowed ? Optional.of(new Reason(Decision.ALLOW, identity.name(), "actions")) : Optional.empty();
     }
 
-    private static void write(ResponseDocument answer, Result result) {
-        answer.text("EvalActionName", result.action).text("EvalResourceName", result.resource).text("EvalDecision", result.decision)
+    private static void write(ResponseDocument response, Result result) {
+        response.text("EvalActionName", result.action).text("EvalResourceName", result.resource).text("EvalDecision", result.decision)
                 .list("MatchedStatements", result.reason.stream().toList(), (member, reason) -> member
                         .text("SourcePolicyId", reason.policy() + ", " + reason.statement()).text("SourcePolicyType", type(reason)))
                 .texts("MissingContextValues", result.missing);

@@ -6,7 +6,7 @@ import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.InlinePolicies;
-import dev.kelpfs.identity.stored.NewKeys;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.identity.stored.StoredRecord;
@@ -25,15 +25,15 @@ import java.util.function.UnaryOperator;
 
 /** IAM actions on users, excluding their permissions. */
 final class Users {
-    static final int NAME_CHARACTERS = 64;
+    static final int MAX_NAME_LENGTH = 64;
     static final String NAME = "UserName";
 
     private final IamFiles files;
     private final StoredIdentities identities;
-    private final NewKeys newKeys;
+    private final CredentialGenerator newKeys;
     private final InstantSource clock;
 
-    Users(IamFiles files, StoredIdentities identities, NewKeys newKeys, InstantSource clock) {
+    Users(IamFiles files, StoredIdentities identities, CredentialGenerator newKeys, InstantSource clock) {
         this.files = files;
         this.identities = identities;
         this.newKeys = newKeys;
@@ -42,14 +42,14 @@ final class Users {
 
     /** Returns the name of the user that a call targets, defaulting to the caller. */
     static String name(Call call) {
-        return call.form().optionalName(NAME, NAME_CHARACTERS).orElseGet(() -> {
+        return call.form().optionalName(NAME, MAX_NAME_LENGTH).orElseGet(() -> {
             if (call.caller().principal().isUser()) return call.userName();
             throw IamError.VALIDATION_ERROR.failure("UserName is required when the caller is not a user");
         });
     }
 
-    void create(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name(NAME, NAME_CHARACTERS);
+    void create(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name(NAME, MAX_NAME_LENGTH);
         List<UserTag> tags = IamTags.of(call.form());
         requireStored(name);
         requireNoAccount(name);
@@ -61,7 +61,7 @@ final class Users {
             transaction.put(RecordKind.USERS, user);
             return name;
         });
-        answer.open("User", found -> write(found, user, true));
+        response.open("User", found -> write(found, user, true));
     }
 
     /**
@@ -81,42 +81,42 @@ final class Users {
         throw IamError.ENTITY_ALREADY_EXISTS.failure(name + " is an account number; choose a different name");
     }
 
-    void get(Call call, ResponseDocument answer) throws IOException {
+    void get(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
         Optional<StoredRecord<Identity>> stored = files.find(RecordKind.USERS, name);
         if (stored.isPresent() && !identities.isConfigured(files.account().stored(name))) {
-            answer.open("User", user -> write(user, stored.get(), true));
+            response.open("User", user -> write(user, stored.get(), true));
             return;
         }
         Principal configured = identities.get().named(files.account().stored(name)).map(dev.kelpfs.identity.Identity::principal)
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("user " + name + " does not exist"));
-        answer.open("User", user -> writeName(user.text("Path", "/"), name).text("UserId", configured.id())
+        response.open("User", user -> writeName(user.text("Path", "/"), name).text("UserId", configured.id())
                 .text("Arn", configured.arn()).time("CreateDate", Instant.EPOCH));
     }
 
     /** Writes the user name, except for the root user, which has no name in AWS either. */
-    static ResponseDocument writeName(ResponseDocument answer, String name) {
-        return name.equals(AccountName.ROOT) ? answer : answer.text("UserName", name);
+    static ResponseDocument writeName(ResponseDocument response, String name) {
+        return name.equals(AccountName.ROOT) ? response : response.text("UserName", name);
     }
 
-    void write(ResponseDocument answer, StoredRecord<Identity> user, boolean hasTags) {
-        String usual = user.name().equals(AccountName.ROOT) ? files.account().number() : user.name();
-        String id = user.details().getId().isEmpty() ? usual : user.details().getId();
-        writeName(answer.text("Path", user.details().getPath()), user.name()).text("UserId", id)
+    void write(ResponseDocument response, StoredRecord<Identity> user, boolean includeTags) {
+        String defaultId = user.name().equals(AccountName.ROOT) ? files.account().number() : user.name();
+        String id = user.details().getId().isEmpty() ? defaultId : user.details().getId();
+        writeName(response.text("Path", user.details().getPath()), user.name()).text("UserId", id)
                 .text("Arn", new Arns(files.account()).of(RecordKind.USERS, user))
                 .time("CreateDate", Instant.ofEpochSecond(user.details().getCreated()));
-        if (hasTags && user.record().getTagsCount() > 0) IamTags.write(answer, user.record().getTagsList());
+        if (includeTags && user.record().getTagsCount() > 0) IamTags.write(response, user.record().getTagsList());
     }
 
-    void list(Call call, ResponseDocument answer) throws IOException {
+    void list(Call call, ResponseDocument response) throws IOException {
         ResultPage<StoredRecord<Identity>> page = ResultPage.of(files, RecordKind.USERS, call.form(), all -> true);
-        page.end(answer.list("Users", page.items(), (member, user) -> write(member, user, false)));
+        page.end(response.list("Users", page.items(), (member, user) -> write(member, user, false)));
     }
 
     /** Changes a user's name or path, and updates all references to it. */
-    void update(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name(NAME, NAME_CHARACTERS);
-        String newName = call.form().optionalName("NewUserName", NAME_CHARACTERS).orElse(name);
+    void update(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name(NAME, MAX_NAME_LENGTH);
+        String newName = call.form().optionalName("NewUserName", MAX_NAME_LENGTH).orElse(name);
         requireStored(name);
         requireStored(newName);
         requireNoAccount(newName);
@@ -158,39 +158,39 @@ final class Users {
      * Deletes a user. As in AWS, this fails while the user has keys, policies or groups, because it may still be in
      * use.
      */
-    void delete(Call call, ResponseDocument answer) throws IOException {
-        String name = call.form().name(NAME, NAME_CHARACTERS);
+    void delete(Call call, ResponseDocument response) throws IOException {
+        String name = call.form().name(NAME, MAX_NAME_LENGTH);
         requireStored(name);
         List<String> groups = groups(name).stream().map(StoredRecord::name).toList();
         files.change(transaction -> {
             Identity user = transaction.require(RecordKind.USERS, name).record();
-            List<String> left = new ArrayList<>();
-            if (user.getCredentialsCount() > 0) left.add("access keys");
-            if (user.getServiceAccountIdsCount() > 0) left.add("service accounts");
-            if (user.getPolicyNamesCount() > 0) left.add("attached policies");
-            if (!InlinePolicies.OF_USERS.of(transaction, name).isEmpty()) left.add("inline policies");
-            if (!groups.isEmpty()) left.add("groups (" + String.join(", ", groups) + ")");
-            if (!left.isEmpty()) {
+            List<String> dependents = new ArrayList<>();
+            if (user.getCredentialsCount() > 0) dependents.add("access keys");
+            if (user.getServiceAccountIdsCount() > 0) dependents.add("service accounts");
+            if (user.getPolicyNamesCount() > 0) dependents.add("attached policies");
+            if (!InlinePolicies.OF_USERS.of(transaction, name).isEmpty()) dependents.add("inline policies");
+            if (!groups.isEmpty()) dependents.add("groups (" + String.join(", ", groups) + ")");
+            if (!dependents.isEmpty()) {
                 throw IamError.DELETE_CONFLICT.failure(
-                        "user " + name + " still has " + String.join(", ", left) + "; remove them first");
+                        "user " + name + " still has " + String.join(", ", dependents) + "; remove them first");
             }
             transaction.delete(RecordKind.USERS, name);
             return name;
         });
     }
 
-    void tag(Call call, ResponseDocument answer) throws IOException {
+    void tag(Call call, ResponseDocument response) throws IOException {
         List<UserTag> tags = IamTags.of(call.form());
         changeTags(call, old -> IamTags.with(old, tags));
     }
 
-    void untag(Call call, ResponseDocument answer) throws IOException {
+    void untag(Call call, ResponseDocument response) throws IOException {
         List<String> keys = call.form().texts("TagKeys");
         changeTags(call, old -> IamTags.without(old, keys));
     }
 
     private void changeTags(Call call, UnaryOperator<List<UserTag>> change) throws IOException {
-        String name = call.form().name(NAME, NAME_CHARACTERS);
+        String name = call.form().name(NAME, MAX_NAME_LENGTH);
         requireStored(name);
         files.change(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
@@ -200,8 +200,8 @@ final class Users {
         });
     }
 
-    void tags(Call call, ResponseDocument answer) throws IOException {
-        IamTags.write(answer, files.require(RecordKind.USERS, name(call)).record().getTagsList());
-        answer.text("IsTruncated", false);
+    void tags(Call call, ResponseDocument response) throws IOException {
+        IamTags.write(response, files.require(RecordKind.USERS, name(call)).record().getTagsList());
+        response.text("IsTruncated", false);
     }
 }

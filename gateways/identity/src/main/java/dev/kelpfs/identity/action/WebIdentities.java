@@ -34,7 +34,7 @@ import java.util.Optional;
 final class WebIdentities {
     private static final String ACTION = "sts:AssumeRoleWithWebIdentity";
     private static final String TAGS = "https://aws.amazon.com/tags";
-    private static final int NAME_CHARACTERS = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     private final Sessions sessions;
     private final Providers providers;
@@ -46,13 +46,13 @@ final class WebIdentities {
         this.tokens = tokens;
     }
 
-    void assumeRole(Call call, ResponseDocument answer) throws IOException {
+    void assumeRole(Call call, ResponseDocument response) throws IOException {
         // May block to fetch the provider's keys.
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         CallParameters form = call.form();
         Claims claims = claims(form.required("WebIdentityToken"));
         IamSession.Builder session = IamSession.newBuilder().setProvider(providers.arn(claims.provider().name()))
-                .setName(form.optionalName("RoleSessionName", NAME_CHARACTERS).orElseGet(() -> name(claims.subject())))
+                .setName(form.optionalName("RoleSessionName", MAX_NAME_LENGTH).orElseGet(() -> name(claims.subject())))
                 .addAllTags(tags(claims)).addAllTransitiveTags(transitive(claims));
         Map<String, List<String>> keys = keys(claims);
         keys.forEach((key, values) -> {
@@ -63,12 +63,12 @@ final class WebIdentities {
             keys.computeIfAbsent("aws:tagkeys", _ -> new ArrayList<>()).add(tag.getKey());
         });
         Optional<Role> role = form.text("RoleArn").isEmpty() ? Optional.empty()
-                : Optional.of(trusting(call, claims, keys, session.getTagsCount() > 0));
+                : Optional.of(requireTrustingRole(call, claims, keys, session.getTagsCount() > 0));
         sessions.limit(session, form, role.map(IamAccount::of).orElse(IamAccount.COMMON));
         if (role.isPresent()) session.setRole(role.get().name()).setRoleId(role.get().id());
         else session.addAllGrantedPolicyNames(granted(claims));
-        sessions.respond(answer, session, sessions.seconds(form, role), role);
-        answer.text("SubjectFromWebIdentityToken", claims.subject()).text("Provider", claims.provider().issuer())
+        sessions.respond(response, session, sessions.seconds(form, role), role);
+        response.text("SubjectFromWebIdentityToken", claims.subject()).text("Provider", claims.provider().issuer())
                 .textIfAny("Audience", claims.audience().isEmpty() ? "" : claims.audience().getFirst());
     }
 
@@ -81,11 +81,11 @@ final class WebIdentities {
                     throw new UncheckedIOException(unreachable);
                 }
             });
-        } catch (TokenException refused) {
-            throw switch (refused.problem()) {
-                case INVALID -> IamError.INVALID_IDENTITY_TOKEN.failure(String.valueOf(refused.getMessage()));
-                case EXPIRED -> IamError.EXPIRED_IDENTITY_TOKEN.failure(String.valueOf(refused.getMessage()));
-                case NO_KEYS -> IamError.PROVIDER_UNREACHABLE.failure(String.valueOf(refused.getMessage()));
+        } catch (TokenException rejected) {
+            throw switch (rejected.problem()) {
+                case INVALID -> IamError.INVALID_IDENTITY_TOKEN.failure(String.valueOf(rejected.getMessage()));
+                case EXPIRED -> IamError.EXPIRED_IDENTITY_TOKEN.failure(String.valueOf(rejected.getMessage()));
+                case NO_KEYS -> IamError.PROVIDER_UNREACHABLE.failure(String.valueOf(rejected.getMessage()));
             };
         } catch (UncheckedIOException unreachable) {
             throw unreachable.getCause();
@@ -95,21 +95,21 @@ final class WebIdentities {
     /** Derives a default session name from the subject, replacing characters that are not allowed. */
     private static String name(String subject) {
         String name = subject.replaceAll("[^\\w+=,.@-]", "-").replaceFirst("^\\.", "-");
-        return name.substring(0, Math.min(NAME_CHARACTERS, name.length()));
+        return name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
     }
 
     /** Returns a token's condition keys by lowercase name, such as {@code id.example.com/path:sub}. */
     private static Map<String, List<String>> keys(Claims claims) {
         Map<String, List<String>> keys = new HashMap<>();
-        List<String> programs = new ArrayList<>(claims.audience());
-        programs.addAll(claims.texts("azp"));
+        List<String> clientIds = new ArrayList<>(claims.audience());
+        clientIds.addAll(claims.texts("azp"));
         // The AWS prefix, plus the prefixes used by roles written for SeaweedFS.
-        for (String start : List.of(claims.provider().name().toLowerCase(Locale.ROOT) + ":", "oidc:", "jwt:")) {
+        for (String prefix : List.of(claims.provider().name().toLowerCase(Locale.ROOT) + ":", "oidc:", "jwt:")) {
             for (String claim : claims.claims().keySet()) {
                 List<String> texts = claims.texts(claim);
-                if (!texts.isEmpty()) keys.put(start + claim.toLowerCase(Locale.ROOT), texts);
+                if (!texts.isEmpty()) keys.put(prefix + claim.toLowerCase(Locale.ROOT), texts);
             }
-            keys.put(start + "app_id", programs);
+            keys.put(prefix + "app_id", clientIds);
         }
         return keys;
     }
@@ -136,18 +136,18 @@ final class WebIdentities {
     }
 
     /** Returns the requested role if it trusts the token's subject. */
-    private Role trusting(Call call, Claims claims, Map<String, List<String>> keys, boolean hasTags) {
+    private Role requireTrustingRole(Call call, Claims claims, Map<String, List<String>> keys, boolean hasTags) {
         String arn = providers.arn(claims.provider().name());
         List<String> names = List.of(arn, arn.replace("::" + Principal.DEFAULT_ACCOUNT + ":", ":::"), claims.provider().issuer(),
                 claims.provider().name());
         List<String> actions = hasTags ? List.of(ACTION, "sts:TagSession") : List.of(ACTION);
         return sessions.role(call.form().text("RoleArn")).filter(role -> actions.stream().allMatch(action -> {
-            PolicyRequest asked = new PolicyRequest(
+            PolicyRequest request = new PolicyRequest(
                     names, action, role.arn(), key -> Optional.ofNullable(keys.get(key))
                     .or(() -> role.tagValue(key).map(List::of)).orElseGet(() -> call.values(key)));
             // Without client IDs, the token could have been issued to any application, and therefore to anyone.
             Policy trust = claims.provider().clients().isEmpty() ? role.trust().onlyWithConditionOn(keys.keySet()) : role.trust();
-            return trust.decide(asked) == Decision.ALLOW;
+            return trust.decide(request) == Decision.ALLOW;
         })).orElseThrow(() -> IamError.ACCESS_DENIED.failure("Not authorized to perform " + ACTION));
     }
 

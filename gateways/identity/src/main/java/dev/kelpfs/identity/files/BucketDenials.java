@@ -25,19 +25,19 @@ final class BucketDenials {
     private static final Logger LOG = LoggerFactory.getLogger(BucketDenials.class);
     private static final String ATTRIBUTE = "s3-bucket-policy";
     private static final String OWNER = "Seaweed-X-Amz-Owner";
-    private static final Duration REMEMBERED = Duration.ofSeconds(2);
-    private static final int MOST_REMEMBERED = 1000;
+    private static final Duration CACHE_TTL = Duration.ofSeconds(2);
+    private static final int MAX_CACHE_SIZE = 1000;
 
     /**
      * A cache entry.
      *
      * @param owner the owner's account ID; empty if there is none
      */
-    private record Known(PolicySet denials, String owner, Instant until) {}
+    private record CacheEntry(PolicySet denials, String owner, Instant expiresAt) {}
 
     private final FileTree files;
     private final InstantSource clock;
-    private final Map<EntryPath, Known> known = new ConcurrentHashMap<>();
+    private final Map<EntryPath, CacheEntry> cached = new ConcurrentHashMap<>();
 
     BucketDenials(FileTree files, InstantSource clock) {
         this.files = files;
@@ -50,7 +50,7 @@ final class BucketDenials {
      * @throws UncheckedIOException if the filer does not respond
      */
     PolicySet of(EntryPath bucket) {
-        return known(bucket).denials;
+        return cached(bucket).denials;
     }
 
     /**
@@ -59,28 +59,28 @@ final class BucketDenials {
      * @throws UncheckedIOException if the filer does not respond
      */
     String owner(EntryPath bucket) {
-        return known(bucket).owner;
+        return cached(bucket).owner;
     }
 
-    private Known known(EntryPath bucket) {
+    private CacheEntry cached(EntryPath bucket) {
         Instant now = clock.instant();
-        Known found = known.get(bucket);
-        if (found != null && now.isBefore(found.until)) return found;
-        if (known.size() >= MOST_REMEMBERED) known.clear();
-        Known read = read(bucket, now.plus(REMEMBERED));
-        known.put(bucket, read);
+        CacheEntry found = cached.get(bucket);
+        if (found != null && now.isBefore(found.expiresAt)) return found;
+        if (cached.size() >= MAX_CACHE_SIZE) cached.clear();
+        CacheEntry read = read(bucket, now.plus(CACHE_TTL));
+        cached.put(bucket, read);
         return read;
     }
 
-    private Known read(EntryPath path, Instant until) {
+    private CacheEntry read(EntryPath path, Instant expiresAt) {
         try {
             Entry bucket = files.find(path).orElse(Entry.getDefaultInstance());
             ByteString text = bucket.getExtendedOrDefault(ATTRIBUTE, ByteString.EMPTY);
             String owner = bucket.getExtendedOrDefault(OWNER, ByteString.EMPTY).toStringUtf8();
-            if (text.isEmpty()) return new Known(PolicySet.NONE, owner, until);
+            if (text.isEmpty()) return new CacheEntry(PolicySet.NONE, owner, expiresAt);
             Policy denials = Policy.stored(text.toStringUtf8(),
                     problem -> LOG.debug("cannot parse the bucket policy of {}: {}", path, problem)).onlyDenials();
-            return new Known(denials.isEmpty() ? PolicySet.NONE : new PolicySet(List.of(denials)), owner, until);
+            return new CacheEntry(denials.isEmpty() ? PolicySet.NONE : new PolicySet(List.of(denials)), owner, expiresAt);
         } catch (IOException unreachable) {
             throw new UncheckedIOException(unreachable);
         }

@@ -67,7 +67,7 @@ public final class FileAccess {
 
     /** Returns whether the caller may perform the operation on a single file or directory. */
     public boolean allows(Caller caller, Use use, EntryPath path) {
-        if (SecretDirectories.hold(path)) return caller.identity.isAdministrator();
+        if (SecretDirectories.contains(path)) return caller.identity.isAdministrator();
         FileAction action = FileAction.of(use, path, files.buckets());
         if (isForeign(caller, action)) return false;
         if (action.isInUploads()) return caller.identity.isAllowed(ActionKind.ADMIN, action.bucket(), "");
@@ -86,12 +86,12 @@ public final class FileAccess {
      */
     private boolean isForeign(Caller caller, FileAction action) {
         if (action.bucket().isEmpty()) return caller.identity.account().isSeparate();
-        return identities.get().isForeign(caller.identity, denials.owner(files.buckets().child(action.bucket())));
+        return identities.get().isCrossAccount(caller.identity, denials.owner(files.buckets().child(action.bucket())));
     }
 
     private boolean isDenied(Caller caller, EntryPath bucket, PolicyRequest request) {
         return !denials.of(bucket).isEmpty() && denials.of(bucket).decide(
-                request.by(identities.get().principals(caller.identity, caller.isAnonymous))) == Decision.DENY;
+                request.withPrincipals(identities.get().principals(caller.identity, caller.isAnonymous))) == Decision.DENY;
     }
 
     private List<String> values(Caller caller, FileAction action, EntryPath path, String key) {
@@ -131,7 +131,7 @@ public final class FileAccess {
     }
 
     /** Returns whether files in the same directory can have different permissions. */
-    public boolean isByFile(Caller caller, EntryPath directory) {
+    public boolean needsPerFileCheck(Caller caller, EntryPath directory) {
         if (!caller.identity.policies().isEmpty() || caller.identity.hasActionsForKeys()) return true;
         String bucket = FileAction.of(Use.READ, directory, files.buckets()).bucket();
         return !bucket.isEmpty() && !denials.of(files.buckets().child(bucket)).isEmpty();
@@ -141,7 +141,7 @@ public final class FileAccess {
      * Returns whether a path is visible to the caller: it can list or read the path, or the path is an ancestor of the
      * buckets.
      */
-    public boolean shows(Caller caller, EntryPath path) {
+    public boolean isVisible(Caller caller, EntryPath path) {
         return path.equals(files.buckets()) || files.buckets().isBelow(path) || allows(caller, Use.LIST, path)
                 || allows(caller, Use.READ, path);
     }

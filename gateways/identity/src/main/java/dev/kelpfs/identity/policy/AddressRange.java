@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
  * resolves host names.
  */
 final class AddressRange {
-    private static final int MOST_BITS = 128;
+    private static final int MAX_BITS = 128;
 
     private AddressRange() {}
 
@@ -27,7 +27,7 @@ final class AddressRange {
         return true;
     }
 
-    static boolean isOne(String text) {
+    static boolean isValid(String text) {
         int slash = text.indexOf('/');
         byte[] network = bytes(slash < 0 ? text : text.substring(0, slash));
         int bits = slash < 0 ? 0 : bits(text.substring(slash + 1));
@@ -42,8 +42,8 @@ final class AddressRange {
     static boolean isNarrow(String range) {
         int slash = range.indexOf('/');
         boolean isVersion4 = range.indexOf(':') < 0;
-        int bits = slash < 0 ? MOST_BITS : bits(range.substring(slash + 1));
-        if (!isOne(range)) return false;
+        int bits = slash < 0 ? MAX_BITS : bits(range.substring(slash + 1));
+        if (!isValid(range)) return false;
         return bits >= (isVersion4 ? 8 : 32) || (!isVersion4 && bits >= 7 && contains("fc00::/7", range.substring(0, slash)));
     }
 

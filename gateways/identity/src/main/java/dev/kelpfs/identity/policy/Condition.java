@@ -25,15 +25,15 @@ import java.util.function.Predicate;
  */
 record Condition(
         String operator, boolean isNegative, Quantifier quantifier, boolean ifExists, String key, List<String> values,
-        boolean hasPossibleValues) {
+        boolean hasValidValues) {
     private static final String NULL = "null";
     /** Lowercase condition keys that identify the caller. */
-    private static final Set<String> CALLERS = Set.of(
+    private static final Set<String> CALLER_KEYS = Set.of(
             "aws:sourcearn", "aws:sourcevpc", "aws:sourcevpce", "aws:sourceowner", "aws:sourceaccount", "aws:userid", "aws:username",
             "aws:principalorgid", "aws:principalaccount", "aws:principalarn");
 
     /** String comparison operators. */
-    private static final Set<String> OF_TEXTS = Set.of("stringequals", "stringequalsignorecase", "stringlike", "arnequals", "arnlike");
+    private static final Set<String> STRING_OPERATORS = Set.of("stringequals", "stringequalsignorecase", "stringlike", "arnequals", "arnlike");
 
     /** Specifies which values must match when the request has several for a key. */
     enum Quantifier {
@@ -53,24 +53,24 @@ record Condition(
 
     /** Predicates that test a policy value against a request value, by operator. */
     private static final Map<String, BiPredicate<String, String>> OPERATORS = Map.ofEntries(
-            Map.entry("stringequals", (wanted, given) -> Wildcards.text(wanted).equals(given)),
-            Map.entry("stringequalsignorecase", (wanted, given) -> Wildcards.text(wanted).equalsIgnoreCase(given)),
+            Map.entry("stringequals", (expected, actual) -> Wildcards.text(expected).equals(actual)),
+            Map.entry("stringequalsignorecase", (expected, actual) -> Wildcards.text(expected).equalsIgnoreCase(actual)),
             Map.entry("stringlike", Wildcards::matches),
             Map.entry("arnequals", Wildcards::matchesArn),
             Map.entry("arnlike", Wildcards::matchesArn),
             Map.entry("bool", String::equalsIgnoreCase),
             Map.entry(NULL, String::equalsIgnoreCase),
             Map.entry("ipaddress", AddressRange::contains),
-            Map.entry("numericequals", (wanted, given) -> compares(number(given), number(wanted), order -> order == 0)),
-            Map.entry("numericlessthan", (wanted, given) -> compares(number(given), number(wanted), order -> order < 0)),
-            Map.entry("numericlessthanequals", (wanted, given) -> compares(number(given), number(wanted), order -> order <= 0)),
-            Map.entry("numericgreaterthan", (wanted, given) -> compares(number(given), number(wanted), order -> order > 0)),
-            Map.entry("numericgreaterthanequals", (wanted, given) -> compares(number(given), number(wanted), order -> order >= 0)),
-            Map.entry("dateequals", (wanted, given) -> compares(time(given), time(wanted), order -> order == 0)),
-            Map.entry("datelessthan", (wanted, given) -> compares(time(given), time(wanted), order -> order < 0)),
-            Map.entry("datelessthanequals", (wanted, given) -> compares(time(given), time(wanted), order -> order <= 0)),
-            Map.entry("dategreaterthan", (wanted, given) -> compares(time(given), time(wanted), order -> order > 0)),
-            Map.entry("dategreaterthanequals", (wanted, given) -> compares(time(given), time(wanted), order -> order >= 0)));
+            Map.entry("numericequals", (expected, actual) -> compares(number(actual), number(expected), order -> order == 0)),
+            Map.entry("numericlessthan", (expected, actual) -> compares(number(actual), number(expected), order -> order < 0)),
+            Map.entry("numericlessthanequals", (expected, actual) -> compares(number(actual), number(expected), order -> order <= 0)),
+            Map.entry("numericgreaterthan", (expected, actual) -> compares(number(actual), number(expected), order -> order > 0)),
+            Map.entry("numericgreaterthanequals", (expected, actual) -> compares(number(actual), number(expected), order -> order >= 0)),
+            Map.entry("dateequals", (expected, actual) -> compares(time(actual), time(expected), order -> order == 0)),
+            Map.entry("datelessthan", (expected, actual) -> compares(time(actual), time(expected), order -> order < 0)),
+            Map.entry("datelessthanequals", (expected, actual) -> compares(time(actual), time(expected), order -> order <= 0)),
+            Map.entry("dategreaterthan", (expected, actual) -> compares(time(actual), time(expected), order -> order > 0)),
+            Map.entry("dategreaterthanequals", (expected, actual) -> compares(time(actual), time(expected), order -> order >= 0)));
 
     /** Maps each negated operator to its positive form. */
     private static final Map<String, String> NEGATIVE = Map.of(
@@ -88,14 +88,14 @@ record Condition(
         String positive = NEGATIVE.getOrDefault(name, name);
         return new Condition(
                 positive, !positive.equals(name), quantifier, ifExists, key.toLowerCase(Locale.ROOT),
-                List.copyOf(values), values.stream().allMatch(value -> isPossible(positive, value)));
+                List.copyOf(values), values.stream().allMatch(value -> isValid(positive, value)));
     }
 
-    private static boolean isPossible(String operator, String value) {
+    private static boolean isValid(String operator, String value) {
         if (operator.startsWith("numeric")) return number(value).isPresent();
         if (operator.startsWith("date")) return time(value).isPresent();
         return switch (operator) {
-            case "ipaddress" -> AddressRange.isOne(value);
+            case "ipaddress" -> AddressRange.isValid(value);
             case "bool", NULL -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
             default -> true;
         };
@@ -105,10 +105,10 @@ record Condition(
      * Returns whether this condition restricts access to specific callers by network, account or name. As in S3, names
      * with a wildcard or variable do not count, nor do overly broad address ranges.
      */
-    boolean namesCallers() {
+    boolean restrictsCallers() {
         if (isNegative || ifExists || quantifier == Quantifier.ALL) return false;
         if (key.equals("aws:sourceip")) return operator.equals("ipaddress") && values.stream().allMatch(AddressRange::isNarrow);
-        return CALLERS.contains(key) && OF_TEXTS.contains(operator)
+        return CALLER_KEYS.contains(key) && STRING_OPERATORS.contains(operator)
                 && values.stream().noneMatch(value -> value.contains("*") || value.contains("?") || value.contains("${"));
     }
 
@@ -125,19 +125,19 @@ record Condition(
     boolean holds(PolicyRequest request, boolean unknown) {
         BiPredicate<String, String> test = OPERATORS.get(operator);
         if (test == null) return unknown;
-        List<String> wantedNow = values.stream().flatMap(value -> Variables.fill(value, request).stream()).toList();
-        if (wantedNow.size() < values.size()) return unknown;
-        List<String> given = request.keys().apply(key);
-        if (operator.equals(NULL)) return values.stream().anyMatch(wanted -> test.test(wanted, Boolean.toString(given.isEmpty())));
-        if (given.isEmpty()) return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.NONE && isNegative);
-        Predicate<String> matches = each -> isNegative != wantedNow.stream().anyMatch(wanted -> test.test(wanted, each));
+        List<String> resolved = values.stream().flatMap(value -> Variables.substitute(value, request).stream()).toList();
+        if (resolved.size() < values.size()) return unknown;
+        List<String> actual = request.keys().apply(key);
+        if (operator.equals(NULL)) return values.stream().anyMatch(expected -> test.test(expected, Boolean.toString(actual.isEmpty())));
+        if (actual.isEmpty()) return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.NONE && isNegative);
+        Predicate<String> matches = each -> isNegative != resolved.stream().anyMatch(expected -> test.test(expected, each));
         boolean needsAll = quantifier == Quantifier.ALL || (quantifier == Quantifier.NONE && isNegative);
-        return needsAll ? given.stream().allMatch(matches) : given.stream().anyMatch(matches);
+        return needsAll ? actual.stream().allMatch(matches) : actual.stream().anyMatch(matches);
     }
 
     /** Compares two values; returns false if either is invalid. */
-    private static <T extends Comparable<T>> boolean compares(Optional<T> first, Optional<T> second, IntPredicate wanted) {
-        return first.isPresent() && second.isPresent() && wanted.test(first.get().compareTo(second.get()));
+    private static <T extends Comparable<T>> boolean compares(Optional<T> first, Optional<T> second, IntPredicate expected) {
+        return first.isPresent() && second.isPresent() && expected.test(first.get().compareTo(second.get()));
     }
 
     private static Optional<BigDecimal> number(String text) {

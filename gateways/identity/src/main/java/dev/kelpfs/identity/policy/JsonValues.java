@@ -23,8 +23,8 @@ final class JsonValues {
         try {
             JsonFormat.parser().merge(json, document);
             return document.build();
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("not a JSON object: " + wrong.getMessage(), wrong);
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new IllegalArgumentException("not a JSON object: " + invalid.getMessage(), invalid);
         }
     }
 

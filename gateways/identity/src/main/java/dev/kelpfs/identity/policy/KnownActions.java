@@ -9,10 +9,10 @@ import java.util.Set;
  * @param bucketActions actions that apply to a bucket
  * @param objectActions actions that apply to the objects in a bucket
  */
-public record KnownActions(Set<String> ofBuckets, Set<String> ofObjects) {
+public record KnownActions(Set<String> bucketActions, Set<String> objectActions) {
     public KnownActions {
-        ofBuckets = Set.copyOf(ofBuckets);
-        ofObjects = Set.copyOf(ofObjects);
+        bucketActions = Set.copyOf(bucketActions);
+        objectActions = Set.copyOf(objectActions);
     }
 
     /**
@@ -23,18 +23,18 @@ public record KnownActions(Set<String> ofBuckets, Set<String> ofObjects) {
      * @throws IllegalArgumentException if the action does not exist or applies to none of the statement's resources
      */
     void require(String action, Statement statement, String bucket) {
-        boolean isOfBuckets = isAny(action, ofBuckets);
-        boolean isOfObjects = isAny(action, ofObjects);
-        if (!isOfBuckets && !isOfObjects) throw new IllegalArgumentException("Policy has invalid action: " + action);
+        boolean isBucketAction = matchesAny(action, bucketActions);
+        boolean isObjectAction = matchesAny(action, objectActions);
+        if (!isBucketAction && !isObjectAction) throw new IllegalArgumentException("Policy has invalid action: " + action);
         if (statement.actions().isExcluded() || statement.resources().isExcluded()) return;
         for (String pattern : statement.resources().patterns()) {
-            if (isOfBuckets && Wildcards.matches(pattern, bucket)) return;
-            if (isOfObjects && (pattern.startsWith(bucket + "/") || Wildcards.matches(pattern, bucket + "/"))) return;
+            if (isBucketAction && Wildcards.matches(pattern, bucket)) return;
+            if (isObjectAction && (pattern.startsWith(bucket + "/") || Wildcards.matches(pattern, bucket + "/"))) return;
         }
         throw new IllegalArgumentException("Action does not apply to any resource(s) in statement: " + action);
     }
 
-    private static boolean isAny(String pattern, Collection<String> actions) {
+    private static boolean matchesAny(String pattern, Collection<String> actions) {
         return actions.stream().anyMatch(action -> Wildcards.matches(pattern, action));
     }
 }

@@ -18,7 +18,7 @@ public final class Policy {
     private static final Set<String> MEMBERS = Set.of("Version", "Id", "Statement");
 
     /** Denies everything. Substituted for a document that cannot be parsed, since it may contain Deny statements. */
-    public static final Policy REFUSING = ofIdentity(
+    public static final Policy DENY_ALL = ofIdentity(
             "{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}");
 
     private final String name;
@@ -113,21 +113,21 @@ public final class Policy {
     }
 
     /** Like {@link #stored(String, Consumer)}, but for an identity policy. */
-    public static Policy storedOfIdentity(String json, Consumer<String> problems) {
+    public static Policy storedForIdentity(String json, Consumer<String> problems) {
         return stored(json, Kind.IDENTITY, problems);
     }
 
     /** Like {@link #stored(String, Consumer)}, but for a role's trust policy. */
-    public static Policy storedOfRole(String json, Consumer<String> problems) {
+    public static Policy storedForRole(String json, Consumer<String> problems) {
         return stored(json, Kind.TRUST, problems);
     }
 
     private static Policy stored(String json, Kind kind, Consumer<String> problems) {
         try {
             return read(json, kind, problem -> problems.accept(problem + "; ignoring the affected Allow statements"));
-        } catch (IllegalArgumentException wrong) {
-            problems.accept(wrong.getMessage() + "; denying all requests");
-            return REFUSING;
+        } catch (IllegalArgumentException invalid) {
+            problems.accept(invalid.getMessage() + "; denying all requests");
+            return DENY_ALL;
         }
     }
 
@@ -158,20 +158,20 @@ public final class Policy {
 
     /** Returns the statement that decides a request, preferring Deny statements, or empty if none applies. */
     public Optional<Reason> explain(PolicyRequest request) {
-        return statements.stream().filter(statement -> statement.isAbout(request)).min(Comparator.comparing(Statement::allows))
+        return statements.stream().filter(statement -> statement.appliesTo(request)).min(Comparator.comparing(Statement::allows))
                 .map(statement -> new Reason(statement.allows() ? Decision.ALLOW : Decision.DENY, name, statement.name()));
     }
 
     /** Returns whether any statement allows the action on some resource, ignoring conditions and Deny statements. */
-    public boolean allowsSomewhere(String action) {
+    public boolean allowsOnAnyResource(String action) {
         String name = action.toLowerCase(Locale.ROOT);
-        return statements.stream().anyMatch(statement -> statement.allows() && statement.actions().contain(name));
+        return statements.stream().anyMatch(statement -> statement.allows() && statement.actions().contains(name));
     }
 
     public Decision decide(PolicyRequest request) {
         Decision decision = Decision.NONE;
         for (Statement statement : statements) {
-            if (!statement.isAbout(request)) continue;
+            if (!statement.appliesTo(request)) continue;
             if (!statement.allows()) return Decision.DENY;
             decision = Decision.ALLOW;
         }
@@ -190,7 +190,7 @@ public final class Policy {
 
     /** Returns whether the policy allows anything to everyone without a condition that restricts the callers. */
     public boolean isPublic() {
-        return statements.stream().anyMatch(Statement::isForEverybody);
+        return statements.stream().anyMatch(Statement::isPublic);
     }
 
     /** Returns the lowercase keys of all conditions. */
@@ -207,7 +207,7 @@ public final class Policy {
      *     NotPrincipal, or contains something that can never match: an unknown action, an action that does not apply to
      *     the resources, an unknown operator or an invalid value
      */
-    public void requireAbout(KnownActions known, String resource) {
+    public void requireScopedTo(KnownActions known, String resource) {
         for (Statement statement : statements) {
             // This would grant access to everyone who is not listed, including anonymous callers.
             if (statement.allows() && statement.principals().isExcluded()) {
@@ -221,7 +221,7 @@ public final class Policy {
                 if (!isInside) throw new IllegalArgumentException("resource " + pattern + " is not in " + resource);
             }
         }
-        requirePossible();
+        requireValidConditions();
     }
 
     /**
@@ -229,13 +229,13 @@ public final class Policy {
      *
      * @throws IllegalArgumentException if a condition can never hold
      */
-    public void requirePossible() {
+    public void requireValidConditions() {
         for (Statement statement : statements) {
             for (Condition condition : statement.conditions()) {
                 if (!condition.isKnown()) {
                     throw new IllegalArgumentException("the condition on " + condition.key() + " has an unknown operator");
                 }
-                if (!condition.hasPossibleValues()) {
+                if (!condition.hasValidValues()) {
                     throw new IllegalArgumentException("the condition on " + condition.key() + " has a value that is invalid for its operator: " + String.join(", ", condition.values()));
                 }
             }

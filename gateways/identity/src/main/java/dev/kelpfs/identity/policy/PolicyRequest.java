@@ -20,7 +20,7 @@ public record PolicyRequest(List<String> principals, String action, String resou
     }
 
     /** Returns a copy of this request with different principals. */
-    public PolicyRequest by(List<String> names) {
+    public PolicyRequest withPrincipals(List<String> names) {
         return new PolicyRequest(names, action, resource, keys);
     }
 }

@@ -15,7 +15,7 @@ public final class PolicySet {
     public static final PolicySet NONE = new PolicySet(List.of());
 
     /** Cache size limit. There are fewer real actions, but simulations can pass arbitrary strings. */
-    private static final int MOST_ACTIONS = 1000;
+    private static final int MAX_CACHED_ACTIONS = 1000;
 
     private final List<Policy> policies;
     private final Map<String, List<Statement>> byAction = new ConcurrentHashMap<>();
@@ -35,8 +35,8 @@ public final class PolicySet {
     /** Returns the combined decision; a Deny in any policy takes precedence. */
     public Decision decide(PolicyRequest request) {
         if (policies.isEmpty()) return Decision.NONE;
-        for (Statement statement : about(request.action())) {
-            if (statement.concerns(request)) return statement.allows() ? Decision.ALLOW : Decision.DENY;
+        for (Statement statement : statementsFor(request.action())) {
+            if (statement.matchesIgnoringAction(request)) return statement.allows() ? Decision.ALLOW : Decision.DENY;
         }
         return Decision.NONE;
     }
@@ -46,17 +46,17 @@ public final class PolicySet {
      *
      * @param action the lowercase action
      */
-    private List<Statement> about(String action) {
-        List<Statement> known = byAction.get(action);
-        if (known != null) return known;
+    private List<Statement> statementsFor(String action) {
+        List<Statement> cached = byAction.get(action);
+        if (cached != null) return cached;
         List<Statement> found = new ArrayList<>();
         for (Policy policy : policies) {
             for (Statement statement : policy.statements()) {
-                if (statement.actions().contain(action)) found.add(statement);
+                if (statement.actions().contains(action)) found.add(statement);
             }
         }
         found.sort(Comparator.comparing(Statement::allows));
-        if (byAction.size() < MOST_ACTIONS) byAction.put(action, found);
+        if (byAction.size() < MAX_CACHED_ACTIONS) byAction.put(action, found);
         return found;
     }
 }

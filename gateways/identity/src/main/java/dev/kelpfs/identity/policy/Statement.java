@@ -19,12 +19,12 @@ import java.util.function.Consumer;
  * @param actions the actions, lowercased because they are case-insensitive
  */
 record Statement(
-        int number, String sid, boolean allows, Names principals, Names actions, Names resources, List<Condition> conditions) {
+        int number, String sid, boolean allows, PatternList principals, PatternList actions, PatternList resources, List<Condition> conditions) {
     Statement {
         conditions = List.copyOf(conditions);
     }
 
-    private static final Names EVERYTHING = new Names(List.of("*"), false);
+    private static final PatternList EVERYTHING = new PatternList(List.of("*"), false);
     private static final Set<String> MEMBERS = Set.of(
             "Sid", "Effect", "Principal", "NotPrincipal", "Action", "NotAction", "Resource", "NotResource", "Condition");
 
@@ -70,7 +70,7 @@ record Statement(
         return !fields.getFieldsOrDefault(name, Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build()).hasNullValue();
     }
 
-    private static Names names(Struct fields, String name) {
+    private static PatternList names(Struct fields, String name) {
         Value plain = fields.getFieldsMap().get(name);
         Value excluded = fields.getFieldsMap().get("Not" + name);
         if ((plain == null) == (excluded == null)) throw new IllegalArgumentException("a statement must have exactly one of " + name + " and Not" + name);
@@ -80,7 +80,7 @@ record Statement(
         if (given.hasStructValue()) given.getStructValue().getFieldsMap().values().forEach(kind -> patterns.addAll(JsonValues.texts(kind)));
         else patterns.addAll(JsonValues.texts(given));
         if (patterns.isEmpty()) throw new IllegalArgumentException(name + " must not be empty");
-        return new Names(patterns, plain == null);
+        return new PatternList(patterns, plain == null);
     }
 
     private static List<Condition> conditions(Struct operators) {
@@ -99,14 +99,14 @@ record Statement(
      * Returns whether this statement applies to a request. An unknown operator never matches in an Allow and always
      * matches in a Deny.
      */
-    boolean isAbout(PolicyRequest request) {
-        return actions.contain(request.action()) && concerns(request);
+    boolean appliesTo(PolicyRequest request) {
+        return actions.contains(request.action()) && matchesIgnoringAction(request);
     }
 
     /** Like {@link #appliesTo}, but assumes that the action already matches. */
-    boolean concerns(PolicyRequest request) {
-        return resources.contain(request.resource(), request, !allows)
-                && principals.containAny(request.principals())
+    boolean matchesIgnoringAction(PolicyRequest request) {
+        return resources.contains(request.resource(), request, !allows)
+                && principals.containsAny(request.principals())
                 && conditions.stream().allMatch(condition -> condition.holds(request, !allows));
     }
 
@@ -114,8 +114,8 @@ record Statement(
      * Returns whether this statement grants access to callers it does not name. {@code NotPrincipal} grants it to all
      * but a few.
      */
-    boolean isForEverybody() {
+    boolean isPublic() {
         return allows && (principals.isExcluded() || principals.patterns().contains("*"))
-                && conditions.stream().noneMatch(Condition::namesCallers);
+                && conditions.stream().noneMatch(Condition::restrictsCallers);
     }
 }

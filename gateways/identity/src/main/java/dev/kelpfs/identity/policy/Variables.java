@@ -17,19 +17,19 @@ final class Variables {
     private Variables() {}
 
     /** Returns the pattern with its variables replaced by literal values, or empty if the request lacks one of them. */
-    static Optional<String> fill(String pattern, PolicyRequest request) {
+    static Optional<String> substitute(String pattern, PolicyRequest request) {
         if (!pattern.contains(BEGIN)) return Optional.of(pattern);
-        StringBuilder filled = new StringBuilder();
+        StringBuilder result = new StringBuilder();
         int at = 0;
         for (int begin = pattern.indexOf(BEGIN); begin >= 0; begin = pattern.indexOf(BEGIN, at)) {
             int end = pattern.indexOf('}', begin);
             if (end < 0) break;
             Optional<String> value = value(pattern.substring(begin + BEGIN.length(), end), request);
             if (value.isEmpty()) return Optional.empty();
-            filled.append(pattern, at, begin).append(Wildcards.literal(value.get()));
+            result.append(pattern, at, begin).append(Wildcards.literal(value.get()));
             at = end + 1;
         }
-        return Optional.of(filled.append(pattern, at, pattern.length()).toString());
+        return Optional.of(result.append(pattern, at, pattern.length()).toString());
     }
 
     private static Optional<String> value(String variable, PolicyRequest request) {

@@ -28,9 +28,9 @@ public final class Wildcards {
      * spans parts.
      */
     static boolean matchesArn(String pattern, String arn) {
-        String[] wanted = pattern.split(":", ARN_PARTS);
-        String[] given = arn.split(":", wanted.length);
-        return wanted.length == given.length && IntStream.range(0, wanted.length).allMatch(part -> matches(wanted[part], given[part]));
+        String[] patternParts = pattern.split(":", ARN_PARTS);
+        String[] arnParts = arn.split(":", patternParts.length);
+        return patternParts.length == arnParts.length && IntStream.range(0, patternParts.length).allMatch(part -> matches(patternParts[part], arnParts[part]));
     }
 
     public static boolean matches(String pattern, String text) {

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  * <p>Methods that require a value throw an {@link IamException} naming the parameter if it is missing or invalid.
  */
 public record CallParameters(Map<String, String> parameters) {
-    private static final int MOST_PARAMETERS = 1000;
+    private static final int MAX_PARAMETERS = 1000;
     private static final Pattern NAME = Pattern.compile("[\\w+=,.@-]+");
     private static final Pattern PATH = Pattern.compile("/|/[\\x21-\\x7e]+/");
-    private static final int MOST_PATH_CHARACTERS = 512;
+    private static final int MAX_PATH_LENGTH = 512;
 
     public CallParameters {
-        if (parameters.size() > MOST_PARAMETERS) {
-            throw IamError.VALIDATION_ERROR.failure("a call can have at most " + MOST_PARAMETERS + " parameters, got " + parameters.size());
+        if (parameters.size() > MAX_PARAMETERS) {
+            throw IamError.VALIDATION_ERROR.failure("a call can have at most " + MAX_PARAMETERS + " parameters, got " + parameters.size());
         }
         parameters = Map.copyOf(parameters);
     }
@@ -42,27 +42,27 @@ public record CallParameters(Map<String, String> parameters) {
     }
 
     /** Returns a validated user, group, role, policy or session name. */
-    public String name(String parameter, int mostCharacters) {
-        return checkedName(parameter, required(parameter), mostCharacters);
+    public String name(String parameter, int maxLength) {
+        return checkedName(parameter, required(parameter), maxLength);
     }
 
     /** Like {@link #name}, but returns empty if the parameter is absent. */
-    public Optional<String> optionalName(String parameter, int mostCharacters) {
-        return text(parameter).isEmpty() ? Optional.empty() : Optional.of(name(parameter, mostCharacters));
+    public Optional<String> optionalName(String parameter, int maxLength) {
+        return text(parameter).isEmpty() ? Optional.empty() : Optional.of(name(parameter, maxLength));
     }
 
-    private static String checkedName(String parameter, String value, int mostCharacters) {
+    private static String checkedName(String parameter, String value, int maxLength) {
         // These names are used as file names for the records.
-        boolean isPossible = value.length() <= mostCharacters && NAME.matcher(value).matches() && !value.startsWith(".");
-        if (isPossible) return value;
-        throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + mostCharacters + " letters, digits or _+=,.@- characters and must not start with a dot, got \"" + value + "\"");
+        boolean isValid = value.length() <= maxLength && NAME.matcher(value).matches() && !value.startsWith(".");
+        if (isValid) return value;
+        throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + maxLength + " letters, digits or _+=,.@- characters and must not start with a dot, got \"" + value + "\"");
     }
 
     /** Returns a validated path, defaulting to {@code /}. */
     public String path(String parameter) {
         String path = has(parameter) ? text(parameter) : "/";
-        if (PATH.matcher(path).matches() && path.length() <= MOST_PATH_CHARACTERS) return path;
-        throw IamError.VALIDATION_ERROR.failure(parameter + " must begin and end with a slash and have at most " + MOST_PATH_CHARACTERS
+        if (PATH.matcher(path).matches() && path.length() <= MAX_PATH_LENGTH) return path;
+        throw IamError.VALIDATION_ERROR.failure(parameter + " must begin and end with a slash and have at most " + MAX_PATH_LENGTH
                 + " characters, got \"" + path + "\"");
     }
 
@@ -71,14 +71,14 @@ public record CallParameters(Map<String, String> parameters) {
      *
      * @param defaultValue returned if the parameter is absent; need not be within the bounds
      */
-    public int number(String name, int least, int most, int otherwise) {
-        if (text(name).isEmpty()) return otherwise;
+    public int number(String name, int min, int max, int defaultValue) {
+        if (text(name).isEmpty()) return defaultValue;
         String value = text(name);
         if (value.matches("[0-9]{1,9}")) {
             int number = Integer.parseInt(value);
-            if (number >= least && number <= most) return number;
+            if (number >= min && number <= max) return number;
         }
-        throw IamError.VALIDATION_ERROR.failure(name + " must be a number from " + least + " to " + most + ", got \"" + value + "\"");
+        throw IamError.VALIDATION_ERROR.failure(name + " must be a number from " + min + " to " + max + ", got \"" + value + "\"");
     }
 
     public boolean flag(String name) {
@@ -97,7 +97,7 @@ public record CallParameters(Map<String, String> parameters) {
         for (String key : parameters.keySet()) hasAny |= key.startsWith(all);
         if (!hasAny) return List.of();
         List<CallParameters> members = new ArrayList<>();
-        for (int i = 1; i <= MOST_PARAMETERS; i++) {
+        for (int i = 1; i <= MAX_PARAMETERS; i++) {
             String start = all + i;
             Map<String, String> own = new LinkedHashMap<>();
             parameters.forEach((key, value) -> {

@@ -19,15 +19,15 @@ public final class ResponseDocument {
      * @param result writes the call's result
      */
     public static String of(Service service, String action, String requestId, Consumer<ResponseDocument> result) {
-        return new ResponseDocument().root(service, action + "Response", answer -> answer.open(action + "Result", result)
+        return new ResponseDocument().root(service, action + "Response", response -> response.open(action + "Result", result)
                 .open("ResponseMetadata", metadata -> metadata.text("RequestId", requestId)));
     }
 
     /** Returns an error response. */
-    public static String of(Service service, IamException refused, String requestId) {
-        return new ResponseDocument().root(service, "ErrorResponse", answer -> answer
-                .open("Error", error -> error.text("Type", refused.status() < 500 ? "Sender" : "Receiver")
-                        .text("Code", refused.code()).text("Message", refused.reason()))
+    public static String of(Service service, IamException rejection, String requestId) {
+        return new ResponseDocument().root(service, "ErrorResponse", response -> response
+                .open("Error", error -> error.text("Type", rejection.status() < 500 ? "Sender" : "Receiver")
+                        .text("Code", rejection.code()).text("Message", rejection.reason()))
                 .text("RequestId", requestId));
     }
 

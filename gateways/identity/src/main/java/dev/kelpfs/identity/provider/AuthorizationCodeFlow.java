@@ -58,7 +58,7 @@ public final class AuthorizationCodeFlow {
      * @param expires when the token expires
      * @param refreshToken the refresh token; empty if the provider issued none
      */
-    public record Login(String token, Claims claims, Instant expires, String renewal) {}
+    public record Login(String token, Claims claims, Instant expires, String refreshToken) {}
 
     /**
      * Returns the provider URL to redirect the browser to.
@@ -66,11 +66,11 @@ public final class AuthorizationCodeFlow {
      * @throws IOException if the provider does not respond or its response is invalid
      */
     public URI begin(Client client, LoginAttempt attempt) throws IOException {
-        URI login = ProviderSite.read(client.issuer, documents).login();
+        URI login = ProviderEndpoints.read(client.issuer, documents).login();
         Map<String, String> query = new LinkedHashMap<>();
         query.put("response_type", "code");
         query.put("client_id", client.id);
-        query.put("redirect_uri", attempt.back().toString());
+        query.put("redirect_uri", attempt.redirectUri().toString());
         query.put("scope", client.scopes);
         query.put("state", attempt.state());
         query.put("nonce", attempt.nonce());
@@ -97,55 +97,55 @@ public final class AuthorizationCodeFlow {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("grant_type", "authorization_code");
         fields.put("code", code);
-        fields.put("redirect_uri", attempt.back().toString());
+        fields.put("redirect_uri", attempt.redirectUri().toString());
         fields.put("code_verifier", attempt.verifier());
-        Login login = ask(client, fields);
+        Login login = requestTokens(client, fields);
         // Prevents injection of a token from another login.
         if (login.claims.texts("nonce").equals(List.of(attempt.nonce()))) return login;
         throw invalid("it was issued for a different login");
     }
 
     /** Refreshes a login without the browser. Throws the same exceptions as {@link #finish}. */
-    public Login renew(Client client, String renewal) throws IOException, TokenException {
+    public Login renew(Client client, String refreshToken) throws IOException, TokenException {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("grant_type", "refresh_token");
-        fields.put("refresh_token", renewal);
-        Login login = ask(client, fields);
-        return login.renewal.isEmpty() ? new Login(login.token, login.claims, login.expires, renewal) : login;
+        fields.put("refresh_token", refreshToken);
+        Login login = requestTokens(client, fields);
+        return login.refreshToken.isEmpty() ? new Login(login.token, login.claims, login.expires, refreshToken) : login;
     }
 
-    private Login ask(Client client, Map<String, String> fields) throws IOException, TokenException {
-        ProviderSite site = ProviderSite.read(client.issuer, documents);
+    private Login requestTokens(Client client, Map<String, String> fields) throws IOException, TokenException {
+        ProviderEndpoints site = ProviderEndpoints.read(client.issuer, documents);
         HttpRequest.Builder request = HttpRequest.newBuilder(site.tokens()).header("Content-Type", "application/x-www-form-urlencoded");
         String secret = client.secret.read();
-        if (!secret.isEmpty() && site.takesBasic()) {
-            String both = encoded(client.id) + ":" + encoded(secret);
-            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(both.getBytes(UTF_8)));
+        if (!secret.isEmpty() && site.supportsBasicAuth()) {
+            String credentials = encoded(client.id) + ":" + encoded(secret);
+            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)));
         } else {
             fields.put("client_id", client.id);
             if (!secret.isEmpty()) fields.put("client_secret", secret);
         }
-        WebRequests.Answer answer = WebRequests.send(request.POST(BodyPublishers.ofString(form(fields))));
+        WebRequests.Response response = WebRequests.send(request.POST(BodyPublishers.ofString(form(fields))));
         // Provider errors and throttling say nothing about the user, so they must not log anyone out.
-        boolean isBusy = answer.status() >= 500 || answer.status() == TOO_MANY_REQUESTS;
-        if (isBusy) throw new IOException(site.tokens() + " returned status " + answer.status());
+        boolean isUnavailable = response.status() >= 500 || response.status() == TOO_MANY_REQUESTS;
+        if (isUnavailable) throw new IOException(site.tokens() + " returned status " + response.status());
         try {
-            Map<String, Object> said = JSONObjectUtils.parse(answer.body());
-            if (answer.status() != 200) {
-                throw new TokenException(TokenProblem.INVALID, "the provider rejected the request: " + said.get("error") + Optional.ofNullable(
-                        said.get("error_description")).map(reason -> " (" + reason + ")").orElse(""));
+            Map<String, Object> json = JSONObjectUtils.parse(response.body());
+            if (response.status() != 200) {
+                throw new TokenException(TokenProblem.INVALID, "the provider rejected the request: " + json.get("error") + Optional.ofNullable(
+                        json.get("error_description")).map(reason -> " (" + reason + ")").orElse(""));
             }
-            return checked(client, text(said, "id_token"), text(said, "refresh_token"));
-        } catch (ParseException unreadable) {
-            throw new IOException(site.tokens() + " returned status " + answer.status() + " with a non-JSON body", unreadable);
+            return checked(client, text(json, "id_token"), text(json, "refresh_token"));
+        } catch (ParseException malformed) {
+            throw new IOException(site.tokens() + " returned status " + response.status() + " with a non-JSON body", malformed);
         }
     }
 
-    private static String text(Map<String, Object> said, String name) {
-        return said.get(name) instanceof String text ? text : "";
+    private static String text(Map<String, Object> json, String name) {
+        return json.get(name) instanceof String text ? text : "";
     }
 
-    private Login checked(Client client, String token, String renewal) throws TokenException {
+    private Login checked(Client client, String token, String refreshToken) throws TokenException {
         IdentityProvider provider = new IdentityProvider(client.issuer, List.of(client.id), Optional.empty());
         Claims claims = tokens.check(token, issuer -> Optional.of(provider).filter(known -> known.issuer().equals(issuer)));
         List<String> party = claims.texts("azp");
@@ -153,7 +153,7 @@ public final class AuthorizationCodeFlow {
             throw invalid("audience is " + claims.audience() + " and authorized party is " + party + ", expected " + client.id);
         }
         Instant expires = claims.claims().get("exp") instanceof Date time ? time.toInstant() : Instant.EPOCH;
-        return new Login(token, claims, expires, renewal);
+        return new Login(token, claims, expires, refreshToken);
     }
 
     private static TokenException invalid(String reason) {

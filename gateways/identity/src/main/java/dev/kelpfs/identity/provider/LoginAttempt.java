@@ -15,7 +15,7 @@ import java.util.HexFormat;
  * @param secret at least 32 random bytes, as text
  * @param redirectUri the URL to which the provider redirects the browser, exactly as registered with the provider
  */
-public record LoginAttempt(String secret, URI back) {
+public record LoginAttempt(String secret, URI redirectUri) {
     /**
      * Returns the {@code state} value, which proves that this browser started the login rather than being sent here by
      * another site.
@@ -53,6 +53,6 @@ public record LoginAttempt(String secret, URI back) {
     /** Omits the secret to keep it out of logs. */
     @Override
     public String toString() {
-        return "LoginAttempt[" + back + "]";
+        return "LoginAttempt[" + redirectUri + "]";
     }
 }

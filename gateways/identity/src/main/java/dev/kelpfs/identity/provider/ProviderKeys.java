@@ -23,20 +23,20 @@ final class ProviderKeys {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
     private static final Duration LIFETIME = Duration.ofHours(1);
     /** Minimum time between key fetches, even if clients send made-up key IDs. */
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration MIN_FETCH_INTERVAL = Duration.ofSeconds(10);
 
-    private static final Known NOTHING = new Known(List.of(), Instant.EPOCH, Instant.EPOCH);
+    private static final CachedKeys EMPTY = new CachedKeys(List.of(), Instant.EPOCH, Instant.EPOCH);
 
     private final WebDocuments documents;
     private final InstantSource clock;
-    private final Map<IdentityProvider, Known> known = new ConcurrentHashMap<>();
+    private final Map<IdentityProvider, CachedKeys> cache = new ConcurrentHashMap<>();
 
     /**
      * The cached keys of one provider.
      *
      * @param lastAttempt the time of the last fetch, successful or not
      */
-    private record Known(List<JWK> keys, Instant fetched, Instant tried) {}
+    private record CachedKeys(List<JWK> keys, Instant fetched, Instant lastAttempt) {}
 
     ProviderKeys(WebDocuments documents, InstantSource clock) {
         this.documents = documents;
@@ -51,12 +51,12 @@ final class ProviderKeys {
      */
     List<JWK> of(IdentityProvider provider, String keyId) throws TokenException {
         Instant now = clock.instant();
-        Known found = known.getOrDefault(provider, NOTHING);
+        CachedKeys found = cache.getOrDefault(provider, EMPTY);
         // Other threads that need this provider's keys wait for the same fetch.
-        if (isWanting(found, keyId, now)) {
-            found = known.compute(provider, (_, old) -> {
-                Known latest = old == null ? NOTHING : old;
-                return isWanting(latest, keyId, now) ? fetch(provider, latest, now) : latest;
+        if (needsFetch(found, keyId, now)) {
+            found = cache.compute(provider, (_, old) -> {
+                CachedKeys latest = old == null ? EMPTY : old;
+                return needsFetch(latest, keyId, now) ? fetch(provider, latest, now) : latest;
             });
         }
         if (found.keys.isEmpty()) {
@@ -65,29 +65,29 @@ final class ProviderKeys {
         return matching(found, keyId);
     }
 
-    private static boolean isWanting(Known found, String keyId, Instant now) {
-        boolean isOld = found.fetched.isBefore(now.minus(LIFETIME));
-        return (isOld || matching(found, keyId).isEmpty()) && found.tried.isBefore(now.minus(PAUSE));
+    private static boolean needsFetch(CachedKeys found, String keyId, Instant now) {
+        boolean isStale = found.fetched.isBefore(now.minus(LIFETIME));
+        return (isStale || matching(found, keyId).isEmpty()) && found.lastAttempt.isBefore(now.minus(MIN_FETCH_INTERVAL));
     }
 
-    private static List<JWK> matching(Known found, String keyId) {
+    private static List<JWK> matching(CachedKeys found, String keyId) {
         return found.keys.stream().filter(key -> keyId.isEmpty() || keyId.equals(key.getKeyID())).toList();
     }
 
-    private Known fetch(IdentityProvider provider, Known old, Instant now) {
+    private CachedKeys fetch(IdentityProvider provider, CachedKeys old, Instant now) {
         try {
             URI keys = provider.keys().isPresent() ? provider.keys().get() : discover(provider);
-            return new Known(JWKSet.parse(documents.get(keys)).getKeys(), now, now);
+            return new CachedKeys(JWKSet.parse(documents.get(keys)).getKeys(), now, now);
         } catch (IOException | ParseException | IllegalArgumentException failed) {
             LOG.warn("cannot fetch the keys of identity provider {}{}: {}", provider.issuer(),
                     old.keys.isEmpty() ? "" : " (using cached keys)", failed.getMessage());
-            return new Known(old.keys, old.fetched, now);
+            return new CachedKeys(old.keys, old.fetched, now);
         }
     }
 
     private URI discover(IdentityProvider provider) throws IOException, ParseException {
-        URI configuration = ProviderSite.configuration(provider.issuer());
-        Map<String, Object> said = JSONObjectUtils.parse(documents.get(configuration));
-        return ProviderSite.asked(configuration, JSONObjectUtils.getString(said, "jwks_uri"));
+        URI configuration = ProviderEndpoints.configuration(provider.issuer());
+        Map<String, Object> json = JSONObjectUtils.parse(documents.get(configuration));
+        return ProviderEndpoints.requireSafeUrl(configuration, JSONObjectUtils.getString(json, "jwks_uri"));
     }
 }

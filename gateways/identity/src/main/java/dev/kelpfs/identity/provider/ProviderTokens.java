@@ -29,9 +29,9 @@ import java.util.function.Function;
  */
 public final class ProviderTokens {
     /** Allowed clock skew. */
-    private static final Duration TOLERANCE = Duration.ofMinutes(1);
-    private static final Set<JWSAlgorithm> OF_RSA = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512);
-    private static final Set<JWSAlgorithm> OF_CURVES = Set.of(JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    private static final Set<JWSAlgorithm> RSA_ALGORITHMS = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512);
+    private static final Set<JWSAlgorithm> EC_ALGORITHMS = Set.of(JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
 
     private final ProviderKeys keys;
     private final InstantSource clock;
@@ -77,8 +77,8 @@ public final class ProviderTokens {
                     () -> invalid("issuer " + issuer + " is not a registered provider"));
             if (!isSigned(signed, provider)) throw invalid("the signature does not match any key of " + issuer);
             return checked(signed.getJWTClaimsSet(), provider);
-        } catch (ParseException unreadable) {
-            throw invalid("malformed JWT: " + unreadable.getMessage());
+        } catch (ParseException malformed) {
+            throw invalid("malformed JWT: " + malformed.getMessage());
         }
     }
 
@@ -88,20 +88,20 @@ public final class ProviderTokens {
 
     private boolean isSigned(SignedJWT signed, IdentityProvider provider) throws TokenException {
         JWSHeader header = signed.getHeader();
-        boolean isOfRsa = OF_RSA.contains(header.getAlgorithm());
-        if (!isOfRsa && !OF_CURVES.contains(header.getAlgorithm())) {
+        boolean isRsa = RSA_ALGORITHMS.contains(header.getAlgorithm());
+        if (!isRsa && !EC_ALGORITHMS.contains(header.getAlgorithm())) {
             throw invalid("unsupported signature algorithm " + header.getAlgorithm() + ", expected RS256 to RS512 or ES256 to ES512");
         }
         for (JWK key : keys.of(provider, Optional.ofNullable(header.getKeyID()).orElse(""))) {
             if (KeyUse.ENCRYPTION.equals(key.getKeyUse())) continue;
             try {
-                boolean isRight = switch (key.getKeyType().getValue()) {
-                    case "RSA" -> isOfRsa && signed.verify(new RSASSAVerifier(key.toRSAKey()));
-                    case "EC" -> !isOfRsa && signed.verify(new ECDSAVerifier(key.toECKey()));
+                boolean isVerified = switch (key.getKeyType().getValue()) {
+                    case "RSA" -> isRsa && signed.verify(new RSASSAVerifier(key.toRSAKey()));
+                    case "EC" -> !isRsa && signed.verify(new ECDSAVerifier(key.toECKey()));
                     default -> false;
                 };
-                if (isRight) return true;
-            } catch (JOSEException otherKind) {
+                if (isVerified) return true;
+            } catch (JOSEException incompatibleKey) {
                 // This key cannot have signed the token; for example, it uses a different curve.
             }
         }
@@ -112,17 +112,17 @@ public final class ProviderTokens {
         Instant now = clock.instant();
         Date expires = claims.getExpirationTime();
         if (expires == null) throw invalid("it has no expiration time");
-        if (!now.isBefore(expires.toInstant().plus(TOLERANCE))) {
+        if (!now.isBefore(expires.toInstant().plus(CLOCK_SKEW))) {
             throw new TokenException(TokenProblem.EXPIRED, "the token expired at " + expires.toInstant());
         }
-        Date begins = claims.getNotBeforeTime();
-        if (begins != null && now.isBefore(begins.toInstant().minus(TOLERANCE))) throw invalid("it is not valid before " + begins.toInstant());
+        Date notBefore = claims.getNotBeforeTime();
+        if (notBefore != null && now.isBefore(notBefore.toInstant().minus(CLOCK_SKEW))) throw invalid("it is not valid before " + notBefore.toInstant());
         String subject = Optional.ofNullable(claims.getSubject()).orElse("");
         if (subject.isEmpty()) throw invalid("it has no subject");
-        List<String> programs = new ArrayList<>(claims.getAudience());
-        if (claims.getClaim("azp") instanceof String program) programs.add(program);
-        if (!provider.clients().isEmpty() && programs.stream().noneMatch(provider.clients()::contains)) {
-            throw invalid("it was issued for " + programs + ", but the provider is registered for " + provider.clients());
+        List<String> clientIds = new ArrayList<>(claims.getAudience());
+        if (claims.getClaim("azp") instanceof String clientId) clientIds.add(clientId);
+        if (!provider.clients().isEmpty() && clientIds.stream().noneMatch(provider.clients()::contains)) {
+            throw invalid("it was issued for " + clientIds + ", but the provider is registered for " + provider.clients());
         }
         return new Claims(provider, subject, claims.getAudience(), claims.getClaims());
     }

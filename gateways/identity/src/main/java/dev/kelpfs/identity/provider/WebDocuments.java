@@ -12,9 +12,9 @@ public interface WebDocuments {
     /** Returns an implementation that fetches over the network, with a timeout of a few seconds. */
     static WebDocuments online() {
         return url -> {
-            WebRequests.Answer answer = WebRequests.send(HttpRequest.newBuilder(url));
-            if (answer.status() != 200) throw new IOException(url + " returned status " + answer.status());
-            return answer.body();
+            WebRequests.Response response = WebRequests.send(HttpRequest.newBuilder(url));
+            if (response.status() != 200) throw new IOException(url + " returned status " + response.status());
+            return response.body();
         };
     }
 }

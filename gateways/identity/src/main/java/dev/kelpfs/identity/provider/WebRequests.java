@@ -12,21 +12,21 @@ import java.time.Duration;
 
 /** Sends HTTP requests to identity providers, with a timeout of a few seconds. Redirects are not followed. */
 final class WebRequests {
-    static final Duration LONGEST = Duration.ofSeconds(5);
-    private static final int MOST_BYTES = 1 << 20;
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private WebRequests() {}
 
-    record Answer(int status, String body) {}
+    record Response(int status, String body) {}
 
-    static Answer send(HttpRequest.Builder asked) throws IOException {
-        HttpRequest request = asked.timeout(LONGEST).header("Accept", "application/json").build();
-        try (HttpClient client = HttpClient.newBuilder().connectTimeout(LONGEST).build()) {
+    static Response send(HttpRequest.Builder builder) throws IOException {
+        HttpRequest request = builder.timeout(TIMEOUT).header("Accept", "application/json").build();
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
-                byte[] bytes = body.readNBytes(MOST_BYTES + 1);
-                if (bytes.length > MOST_BYTES) throw new IOException("response from " + request.uri() + " exceeds " + MOST_BYTES + " bytes");
-                return new Answer(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
+                byte[] bytes = body.readNBytes(MAX_RESPONSE_BYTES + 1);
+                if (bytes.length > MAX_RESPONSE_BYTES) throw new IOException("response from " + request.uri() + " exceeds " + MAX_RESPONSE_BYTES + " bytes");
+                return new Response(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
         } catch (IOException failed) {
             // The JDK's exception has no message when the connection is refused.

@@ -34,17 +34,17 @@ public final class SessionIdentity {
         Map<String, List<String>> keys = keys(session);
         if (!session.getRole().isEmpty()) {
             return all.role(session.getRole()).filter(role -> role.id().equals(session.getRoleId()))
-                    .map(role -> Identity.ofRole(role, ofRole(role, session, keys, limits(session, all))));
+                    .map(role -> Identity.ofRole(role, rolePrincipal(role, session, keys, limits(session, all))));
         }
-        if (!session.getProvider().isEmpty()) return Optional.of(ofWeb(session, keys, all));
+        if (!session.getProvider().isEmpty()) return Optional.of(webIdentity(session, keys, all));
         if (!session.getFederated()) return user.map(known -> known.as(known.principal().inSession(keys, limits(session, all))));
-        return user.map(known -> known.as(ofStranger(known.principal().account(), session, keys, limits(session, all))));
+        return user.map(known -> known.as(federatedPrincipal(known.principal().account(), session, keys, limits(session, all))));
     }
 
     /** Returns the identity for a web token that lists policies. A deleted policy grants nothing. */
-    private static Identity ofWeb(IamSession session, Map<String, List<String>> keys, Identities all) {
+    private static Identity webIdentity(IamSession session, Map<String, List<String>> keys, Identities all) {
         List<Policy> granted = session.getGrantedPolicyNamesList().stream().flatMap(name -> all.policy(name).stream()).toList();
-        Principal principal = ofStranger(Principal.DEFAULT_ACCOUNT, session, keys, limits(session, all));
+        Principal principal = federatedPrincipal(Principal.DEFAULT_ACCOUNT, session, keys, limits(session, all));
         return Identity.of(session.getName(), new Identity.Account(Principal.DEFAULT_ACCOUNT, Principal.DEFAULT_ACCOUNT), List.of())
                 .with(granted).as(principal);
     }
@@ -54,7 +54,7 @@ public final class SessionIdentity {
         // An identity provider can supply several values for one key.
         for (UserTag tag : session.getTagsList()) {
             Principal.tagKeys(Map.of(tag.getKey(), tag.getValue())).forEach((key, values) -> keys.merge(
-                    key, values, (old, more) -> Stream.concat(old.stream(), more.stream()).toList()));
+                    key, values, (old, extraKeys) -> Stream.concat(old.stream(), extraKeys.stream()).toList()));
         }
         keys.put("sts:authentication", List.of("true"));
         keys.put("aws:tokenissuetime", List.of(Instant.ofEpochSecond(session.getIssued()).toString()));
@@ -70,15 +70,15 @@ public final class SessionIdentity {
      */
     private static List<Policy> limits(IamSession session, Identities all) {
         List<Policy> limits = new ArrayList<>();
-        for (String document : session.getPoliciesList()) limits.add(Policy.storedOfIdentity(document, checkedWhenItWasMade -> { }));
-        for (String name : session.getPolicyNamesList()) limits.add(all.policy(name).orElse(Policy.REFUSING));
-        if (limits.isEmpty() && session.getFederated()) limits.add(Policy.REFUSING);
+        for (String document : session.getPoliciesList()) limits.add(Policy.storedForIdentity(document, alreadyValidated -> { }));
+        for (String name : session.getPolicyNamesList()) limits.add(all.policy(name).orElse(Policy.DENY_ALL));
+        if (limits.isEmpty() && session.getFederated()) limits.add(Policy.DENY_ALL);
         return limits;
     }
 
-    private static Principal ofRole(Role role, IamSession session, Map<String, List<String>> more, List<Policy> limits) {
+    private static Principal rolePrincipal(Role role, IamSession session, Map<String, List<String>> extraKeys, List<Policy> limits) {
         Map<String, List<String>> keys = new HashMap<>(Principal.tagKeys(role.tags()));
-        keys.putAll(more);
+        keys.putAll(extraKeys);
         String id = role.id() + ":" + session.getName();
         keys.put("aws:username", List.of());
         keys.put("aws:userid", List.of(id));
@@ -92,8 +92,8 @@ public final class SessionIdentity {
                 keys, new PolicySet(limits));
     }
 
-    private static Principal ofStranger(String account, IamSession session, Map<String, List<String>> more, List<Policy> limits) {
-        Map<String, List<String>> keys = new HashMap<>(more);
+    private static Principal federatedPrincipal(String account, IamSession session, Map<String, List<String>> extraKeys, List<Policy> limits) {
+        Map<String, List<String>> keys = new HashMap<>(extraKeys);
         String arn = "arn:aws:sts::" + account + ":federated-user/" + session.getName();
         String id = account + ":" + session.getName();
         keys.put("aws:username", List.of());

@@ -23,8 +23,8 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class SessionToken {
     private static final int MAC_BYTES = 32;
-    private static final int SECRET_CHARACTERS = 40;
-    private static final int MOST_CHARACTERS = 8192;
+    private static final int SECRET_LENGTH = 40;
+    private static final int MAX_TOKEN_LENGTH = 8192;
     private static final String ALGORITHM = "HmacSHA256";
     /**
      * Prototype that is cloned for each use, because the provider lookup is slower than computing a MAC. Never mutated.
@@ -47,7 +47,7 @@ public final class SessionToken {
 
     /** Returns the session in a token, or empty if none of the keys signed it. Does not check expiry. */
     public static Optional<IamSession> read(String token, List<IamSessionKey> keys) {
-        if (token.length() > MOST_CHARACTERS) return Optional.empty();
+        if (token.length() > MAX_TOKEN_LENGTH) return Optional.empty();
         byte[] bytes;
         try {
             bytes = Base64.getUrlDecoder().decode(token);
@@ -60,7 +60,7 @@ public final class SessionToken {
         if (keys.stream().noneMatch(key -> MessageDigest.isEqual(mac, mac(key, "token", content)))) return Optional.empty();
         try {
             return Optional.of(IamSession.parseFrom(content));
-        } catch (InvalidProtocolBufferException ofNewerServer) {
+        } catch (InvalidProtocolBufferException newerFormat) {
             return Optional.empty();
         }
     }
@@ -72,7 +72,7 @@ public final class SessionToken {
      */
     public static AccessKey accessKey(IamSession session, IamSessionKey key) {
         byte[] secret = mac(key, "secret", session.getAccessKey().getBytes(StandardCharsets.UTF_8));
-        return new AccessKey(session.getAccessKey(), Base64.getEncoder().encodeToString(secret).substring(0, SECRET_CHARACTERS));
+        return new AccessKey(session.getAccessKey(), Base64.getEncoder().encodeToString(secret).substring(0, SECRET_LENGTH));
     }
 
     private static Mac newMac() {

@@ -23,9 +23,9 @@ public record IamAccount(String separate, String number) {
      * Maximum number of records of each kind in an account with a root user. Such an account may belong to a tenant,
      * and every gateway keeps all accounts' records in memory.
      */
-    public static final int MOST_RECORDS = 5000;
+    public static final int MAX_RECORDS = 5000;
     /** Record fields that contain the record's own name or the names of other records. */
-    private static final List<String> NAMES = List.of("name", "members", "policy_names");
+    private static final List<String> NAME_FIELDS = List.of("name", "members", "policy_names");
 
     public static IamAccount of(Identity caller) {
         if (caller.account().isSeparate()) return separate(caller.account().id());
@@ -56,9 +56,9 @@ public record IamAccount(String separate, String number) {
      * @param records the current number of records of this kind
      * @throws dev.kelpfs.identity.protocol.IamException LimitExceeded if the quota is reached
      */
-    public void requireRoom(String kind, int records) {
-        if (separate.isEmpty() || records < MOST_RECORDS) return;
-        throw IamError.LIMIT_EXCEEDED.failure("an account can have at most " + MOST_RECORDS + " " + kind + " records");
+    public void requireWithinQuota(String kind, int records) {
+        if (separate.isEmpty() || records < MAX_RECORDS) return;
+        throw IamError.LIMIT_EXCEEDED.failure("an account can have at most " + MAX_RECORDS + " " + kind + " records");
     }
 
     /** Returns a record's stored name, which is unique across accounts. */
@@ -83,7 +83,7 @@ public record IamAccount(String separate, String number) {
 
     private static <M extends Message> M renamed(M record, UnaryOperator<String> change) {
         Message.Builder changed = record.toBuilder();
-        for (String each : NAMES) {
+        for (String each : NAME_FIELDS) {
             FieldDescriptor field = record.getDescriptorForType().findFieldByName(each);
             if (field == null) continue;
             if (!field.isRepeated()) {

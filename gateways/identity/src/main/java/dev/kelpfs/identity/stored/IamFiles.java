@@ -68,7 +68,7 @@ public final class IamFiles {
     }
 
     /** Returns the stored spelling of a name if a record matches it case-insensitively, otherwise the name itself. */
-    public String nameInItsCase(RecordKind<?> kind, String name) throws IOException {
+    public String canonicalName(RecordKind<?> kind, String name) throws IOException {
         if (files.find(path(kind, name)).isPresent()) return name;
         return names(kind).keySet().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
     }
@@ -77,7 +77,7 @@ public final class IamFiles {
     private SortedMap<String, Entry> names(RecordKind<?> kind) throws IOException {
         SortedMap<String, Entry> found = new TreeMap<>(ORDER);
         files.list(kind.directory(), NameRange.ALL, file -> {
-            if (!file.getName().endsWith(RecordKind.END)) return true;
+            if (!file.getName().endsWith(RecordKind.SUFFIX)) return true;
             AccountName name = AccountName.of(kind.name(file.getName()));
             if (account.holds(name) && !name.isRoot()) found.put(name.name(), file);
             return true;
@@ -102,7 +102,7 @@ public final class IamFiles {
     }
 
     private static IamException missing(RecordKind<?> kind, String name) {
-        return IamError.NO_SUCH_ENTITY.failure(kind.word() + " " + name + " does not exist");
+        return IamError.NO_SUCH_ENTITY.failure(kind.label() + " " + name + " does not exist");
     }
 
     /**
@@ -138,8 +138,8 @@ public final class IamFiles {
             IamDetails details = IamDetails.parseFrom(stored);
             return details.toBuilder().setPath(details.getPath().isEmpty() ? "/" : details.getPath())
                     .setCreated(details.getCreated() == 0 ? file.getAttributes().getCrtime() : details.getCreated()).build();
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is corrupt", damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException("attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is corrupt", corrupt);
         }
     }
 
@@ -184,10 +184,10 @@ public final class IamFiles {
             Set<String> all = names(kind).keySet();
             Optional<String> other = all.stream().filter(name::equalsIgnoreCase).findFirst();
             if (!exists && other.isEmpty()) {
-                account.requireRoom(kind.word(), all.size());
+                account.requireWithinQuota(kind.label(), all.size());
                 return;
             }
-            throw IamError.ENTITY_ALREADY_EXISTS.failure(kind.word() + " " + (exists ? name : other.get()) + " already exists");
+            throw IamError.ENTITY_ALREADY_EXISTS.failure(kind.label() + " " + (exists ? name : other.get()) + " already exists");
         }
 
         public <M extends Message> void put(RecordKind<M> kind, StoredRecord<M> changed) throws IOException {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 record IdentityRecords(FileTree files) {
     static final EntryPath IDENTITIES = EntryPath.parse("/etc/iam/identities");
-    static final String END = ".json";
+    static final String SUFFIX = ".json";
     private static final EntryPath POLICIES = EntryPath.parse("/etc/iam/policies");
     private static final EntryPath GROUPS = EntryPath.parse("/etc/iam/groups");
     private static final EntryPath ROLES = EntryPath.parse("/etc/iam/roles");
@@ -56,23 +56,23 @@ record IdentityRecords(FileTree files) {
             users.put(user.getName(), IamFiles.details(file));
         }
         List<IamRole> roles = new ArrayList<>();
-        Map<String, IamDetails> ofRoles = new HashMap<>();
+        Map<String, IamDetails> roleDetails = new HashMap<>();
         for (Entry file : files(ROLES)) {
             IamRole.Builder role = IamRole.newBuilder();
             merge(ROLES, file, role);
             if (role.getName().isEmpty()) continue;
             roles.add(role.build());
-            ofRoles.put(role.getName(), IamFiles.details(file));
+            roleDetails.put(role.getName(), IamFiles.details(file));
         }
         for (Entry file : files(GROUPS)) merge(GROUPS, file, all.addGroupsBuilder());
         for (Entry file : files(SERVICE_ACCOUNTS)) merge(SERVICE_ACCOUNTS, file, all.addServiceAccountsBuilder());
         for (Entry file : files(POLICIES)) {
-            String name = file.getName().substring(0, file.getName().length() - END.length());
+            String name = file.getName().substring(0, file.getName().length() - SUFFIX.length());
             add(all, name, IamFiles.text(files, file));
         }
         Optional<Entry> inline = files.find(INLINE);
         if (inline.isPresent()) addInline(all, IamFiles.text(files, inline.get()));
-        return new StoredIam(all.build(), roles, users, ofRoles);
+        return new StoredIam(all.build(), roles, users, roleDetails);
     }
 
     /** Returns the session signing keys; empty until the first session is issued. */
@@ -88,7 +88,7 @@ record IdentityRecords(FileTree files) {
      *
      * @return the keys now stored
      */
-    IamSessionKeys makeSessionKey(IamFiles all, IamSessionKey first) throws IOException {
+    IamSessionKeys createSessionKey(IamFiles all, IamSessionKey first) throws IOException {
         return all.change(transaction -> {
             if (transaction.exists(SESSION_KEYS)) return sessionKeys();
             IamSessionKeys keys = IamSessionKeys.newBuilder().addKeys(first).build();
@@ -99,7 +99,7 @@ record IdentityRecords(FileTree files) {
 
     private static void add(S3ApiConfiguration.Builder all, String name, String document) {
         all.addPoliciesBuilder().setName(name).setContent(document);
-        Policy.storedOfIdentity(document, problem -> LOG.error("cannot parse user policy {}: {}", name, problem));
+        Policy.storedForIdentity(document, problem -> LOG.error("cannot parse user policy {}: {}", name, problem));
     }
 
     /**
@@ -110,8 +110,8 @@ record IdentityRecords(FileTree files) {
         Struct.Builder file = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json, file);
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException(INLINE + " is not valid JSON: " + damaged.getMessage(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException(INLINE + " is not valid JSON: " + corrupt.getMessage(), corrupt);
         }
         fields(file.getFieldsMap(), "policies").forEach((name, document) -> {
             boolean isKnown = all.getPoliciesList().stream().anyMatch(policy -> policy.getName().equals(name));
@@ -146,7 +146,7 @@ record IdentityRecords(FileTree files) {
     private List<Entry> files(EntryPath directory) throws IOException {
         List<Entry> found = new ArrayList<>();
         files.list(directory, NameRange.ALL, entry -> {
-            if (entry.getName().endsWith(END)) found.add(entry);
+            if (entry.getName().endsWith(SUFFIX)) found.add(entry);
             return true;
         });
         return found;
@@ -155,9 +155,9 @@ record IdentityRecords(FileTree files) {
     private void merge(EntryPath directory, Entry file, Message.Builder record) throws IOException {
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(IamFiles.text(files, file), record);
-        } catch (InvalidProtocolBufferException wrong) {
+        } catch (InvalidProtocolBufferException invalid) {
             record.clear();
-            LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), wrong.getMessage());
+            LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), invalid.getMessage());
         }
     }
 }

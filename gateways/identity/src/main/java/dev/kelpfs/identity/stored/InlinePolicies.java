@@ -27,9 +27,9 @@ public enum InlinePolicies {
     OF_GROUPS("groupInlinePolicies");
 
     /** Size limit for the file, which is reread in full after every change. */
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
     /** Limit for one account with a root user, which leaves space for other accounts. */
-    private static final int MOST_BYTES_OF_ACCOUNT = MOST_BYTES / 8;
+    private static final int MAX_BYTES_PER_ACCOUNT = MAX_BYTES / 8;
 
     private final String member;
 
@@ -63,16 +63,16 @@ public enum InlinePolicies {
         if (documents.isEmpty()) holders.removeFields(transaction.stored(holder));
         else holders.putFields(transaction.stored(holder), Value.newBuilder().setStructValue(own).build());
         String account = AccountName.of(transaction.stored(holder)).account();
-        int ofAccount = account.isEmpty() ? 0 : holders.getFieldsMap().entrySet().stream()
+        int accountBytes = account.isEmpty() ? 0 : holders.getFieldsMap().entrySet().stream()
                 .filter(each -> AccountName.of(each.getKey()).account().equals(account))
                 .mapToInt(each -> json(each.getValue()).length()).sum();
-        if (ofAccount > MOST_BYTES_OF_ACCOUNT) {
-            throw IamError.LIMIT_EXCEEDED.failure("the account's inline policies exceed " + MOST_BYTES_OF_ACCOUNT + " bytes in total; create and attach managed policies instead");
+        if (accountBytes > MAX_BYTES_PER_ACCOUNT) {
+            throw IamError.LIMIT_EXCEEDED.failure("the account's inline policies exceed " + MAX_BYTES_PER_ACCOUNT + " bytes in total; create and attach managed policies instead");
         }
         String text = json(Value.newBuilder().setStructValue(file.toBuilder()
                 .putFields(member, Value.newBuilder().setStructValue(holders).build())).build());
-        if (text.length() > MOST_BYTES) {
-            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups exceed " + MOST_BYTES + " bytes in total; create and attach managed policies instead");
+        if (text.length() > MAX_BYTES) {
+            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups exceed " + MAX_BYTES + " bytes in total; create and attach managed policies instead");
         }
         transaction.put(IdentityRecords.INLINE, text);
     }
@@ -87,8 +87,8 @@ public enum InlinePolicies {
         try {
             JsonFormat.parser().merge(json, parsed);
             return parsed.build();
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalStateException(IdentityRecords.INLINE + " or a policy is not valid JSON: " + wrong.getMessage(), wrong);
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new IllegalStateException(IdentityRecords.INLINE + " or a policy is not valid JSON: " + invalid.getMessage(), invalid);
         }
     }
 

@@ -28,29 +28,29 @@ public final class RecordKind<M extends Message> {
     public static final RecordKind<Policy> POLICIES = new RecordKind<>(
             "policy", "policies", (name, text) -> Policy.newBuilder().setName(name).setContent(text).build(), Policy::getContent);
 
-    static final String END = ".json";
+    static final String SUFFIX = ".json";
     /** Escaped slash. Only identity provider names contain slashes. */
     private static final String SLASH = "%2F";
 
-    private final String word;
+    private final String label;
     private final EntryPath directory;
     private final BiFunction<String, String, M> parser;
     private final Function<M, String> printer;
 
-    private RecordKind(String word, String directory, BiFunction<String, String, M> parser, Function<M, String> printer) {
-        this.word = word;
+    private RecordKind(String label, String directory, BiFunction<String, String, M> parser, Function<M, String> printer) {
+        this.label = label;
         this.directory = EntryPath.parse("/etc/iam/" + directory);
         this.parser = parser;
         this.printer = printer;
     }
 
-    private static <M extends Message> RecordKind<M> of(String word, String directory, Supplier<Message.Builder> builder) {
-        return new RecordKind<>(word, directory, (name, text) -> {
+    private static <M extends Message> RecordKind<M> of(String label, String directory, Supplier<Message.Builder> builder) {
+        return new RecordKind<>(label, directory, (name, text) -> {
             Message.Builder record = builder.get();
             try {
                 JsonFormat.parser().ignoringUnknownFields().merge(text, record);
-            } catch (InvalidProtocolBufferException damaged) {
-                throw new IllegalArgumentException(damaged.getMessage(), damaged);
+            } catch (InvalidProtocolBufferException corrupt) {
+                throw new IllegalArgumentException(corrupt.getMessage(), corrupt);
             }
             @SuppressWarnings("unchecked")
             M built = (M) record.build();
@@ -67,8 +67,8 @@ public final class RecordKind<M extends Message> {
     }
 
     /** Returns the human-readable name of this kind. */
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 
     EntryPath directory() {
@@ -76,19 +76,19 @@ public final class RecordKind<M extends Message> {
     }
 
     EntryPath path(String name) {
-        return directory.child(name.replace("/", SLASH) + END);
+        return directory.child(name.replace("/", SLASH) + SUFFIX);
     }
 
     /** Returns the record name for a file name. */
     String name(String file) {
-        return file.substring(0, file.length() - END.length()).replace(SLASH, "/");
+        return file.substring(0, file.length() - SUFFIX.length()).replace(SLASH, "/");
     }
 
     M parse(String name, String text) throws IOException {
         try {
             return parser.apply(name, text);
-        } catch (IllegalArgumentException damaged) {
-            throw new IOException(path(name) + " is invalid: " + damaged.getMessage(), damaged);
+        } catch (IllegalArgumentException corrupt) {
+            throw new IOException(path(name) + " is invalid: " + corrupt.getMessage(), corrupt);
         }
     }
 

@@ -43,21 +43,21 @@ import org.slf4j.LoggerFactory;
 public final class StoredIdentities implements Supplier<Identities> {
     private static final Logger LOG = LoggerFactory.getLogger(StoredIdentities.class);
     /** Tag that marks the identity created on first startup. */
-    private static final String FIRST = "kelp-first-key";
+    private static final String FIRST_KEY_TAG = "kelp-first-key";
     private static final String FIRST_NAME = "admin";
-    private static final int MOST_SESSIONS = 10_000;
-    private static final int MOST_UNKNOWN_KEYS = 10_000;
-    private static final long UNKNOWN_SECONDS = 2;
+    private static final int MAX_CACHED_SESSIONS = 10_000;
+    private static final int MAX_UNKNOWN_KEYS = 10_000;
+    private static final long NEGATIVE_CACHE_SECONDS = 2;
     private static final int SIGNING_KEY_BYTES = 32;
     /** How long gateways that start concurrently may take to agree on the first key. */
-    private static final Duration AGREEMENT = Duration.ofMinutes(1);
+    private static final Duration CONVERGENCE_WINDOW = Duration.ofMinutes(1);
 
     private final IdentityRecords records;
     private final IamFiles files;
     private final Identities configured;
     private final InstantSource clock;
-    private final NewKeys newKeys;
-    private final KeyUses uses;
+    private final CredentialGenerator newKeys;
+    private final KeyUsageTracker uses;
     /**
      * Negative cache: access keys not found in the filer, with the time of the lookup. Keeps a client with a stale key
      * from triggering a lookup on every request.
@@ -80,27 +80,27 @@ public final class StoredIdentities implements Supplier<Identities> {
      * @param loads the number of loads so far
      */
     private record State(
-            Identities all, Optional<AccessKey> first, long expiry, List<IamSessionKey> signing, Map<String, Seen> sessions, long loads) {}
+            Identities all, Optional<AccessKey> first, long expiry, List<IamSessionKey> signing, Map<String, VerifiedSession> sessions, long loads) {}
 
     /**
      * A verified session.
      *
      * @param expires the expiry time in epoch seconds
      */
-    private record Seen(KeyHolder holder, long expires) {}
+    private record VerifiedSession(KeyHolder holder, long expires) {}
 
-    private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, NewKeys newKeys) {
+    private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, CredentialGenerator newKeys) {
         this.files = new IamFiles(tree, clock);
         this.records = new IdentityRecords(tree);
         this.configured = configured;
         this.clock = clock;
         this.newKeys = newKeys;
-        this.uses = new KeyUses(tree, clock);
+        this.uses = new KeyUsageTracker(tree, clock);
     }
 
     /** Reads the current identities once, for tools. Does not create an identity or watch for changes. */
     public static Identities read(FileTree files, InstantSource clock, RandomGenerator random) throws IOException {
-        return new StoredIdentities(files, Identities.NONE, clock, new NewKeys(random)).latest();
+        return new StoredIdentities(files, Identities.NONE, clock, new CredentialGenerator(random)).latest();
     }
 
     /**
@@ -110,9 +110,9 @@ public final class StoredIdentities implements Supplier<Identities> {
      */
     public static StoredIdentities open(
             FileTree files, Identities configured, InstantSource clock, RandomGenerator random) throws IOException {
-        StoredIdentities identities = new StoredIdentities(files, configured, clock, new NewKeys(random));
+        StoredIdentities identities = new StoredIdentities(files, configured, clock, new CredentialGenerator(random));
         IdentityRecords.DIRECTORIES.forEach(directory -> files.watch(directory, identities::reload));
-        if (configured.isEmpty() && identities.records.read().users().getIdentitiesCount() == 0) identities.makeFirst();
+        if (configured.isEmpty() && identities.records.read().users().getIdentitiesCount() == 0) identities.createFirstIdentity();
         identities.load();
         return identities;
     }
@@ -142,12 +142,12 @@ public final class StoredIdentities implements Supplier<Identities> {
      */
     public synchronized void announceFirstKey(Consumer<AccessKey> to) {
         announcer = to;
-        announcedUntil = clock.instant().plus(AGREEMENT);
+        announcedUntil = clock.instant().plus(CONVERGENCE_WINDOW);
         state.first.ifPresent(to);
     }
 
     /** Returns the access key usage tracker. */
-    public KeyUses uses() {
+    public KeyUsageTracker uses() {
         return uses;
     }
 
@@ -165,43 +165,43 @@ public final class StoredIdentities implements Supplier<Identities> {
      */
     public KeyHolder holderOf(String accessKeyId, String token) {
         if (token.isEmpty()) {
-            return orReloaded(accessKeyId, () -> get().holderOf(accessKeyId))
+            return findOrReload(accessKeyId, () -> get().holderOf(accessKeyId))
                     .orElseThrow(() -> IamError.INVALID_CLIENT_TOKEN_ID.failure("access key " + accessKeyId + " does not exist"));
         }
         State now = state;
-        Seen seen = now.sessions.get(token);
-        if (seen == null) {
-            seen = orReloaded(token, () -> seen(token)).orElseThrow(() -> IamError.INVALID_TOKEN.failure(
+        VerifiedSession verified = now.sessions.get(token);
+        if (verified == null) {
+            verified = findOrReload(token, () -> verified(token)).orElseThrow(() -> IamError.INVALID_TOKEN.failure(
                     "invalid session token: it was modified, or its role, its user or the key that" + " requested it no longer exists"));
-            if (now.sessions.size() >= MOST_SESSIONS) now.sessions.clear();
-            now.sessions.put(token, seen);
+            if (now.sessions.size() >= MAX_CACHED_SESSIONS) now.sessions.clear();
+            now.sessions.put(token, verified);
         }
-        if (clock.instant().getEpochSecond() >= seen.expires) {
-            throw IamError.EXPIRED_TOKEN.failure("the session expired at " + Instant.ofEpochSecond(seen.expires) + "; request a new one");
+        if (clock.instant().getEpochSecond() >= verified.expires) {
+            throw IamError.EXPIRED_TOKEN.failure("the session expired at " + Instant.ofEpochSecond(verified.expires) + "; request a new one");
         }
-        if (seen.holder.key().id().equals(accessKeyId)) return seen.holder;
+        if (verified.holder.key().id().equals(accessKeyId)) return verified.holder;
         throw IamError.INVALID_TOKEN.failure("the session token does not belong to access key " + accessKeyId);
     }
 
-    private Optional<Seen> seen(String token) {
+    private Optional<VerifiedSession> verified(String token) {
         State now = state;
         return SessionToken.read(token, now.signing).flatMap(session -> now.signing.stream()
                 .filter(key -> key.getId().equals(session.getKeyId())).findFirst()
                 .flatMap(key -> SessionIdentity.of(session, now.all)
-                        .map(identity -> new Seen(new KeyHolder(SessionToken.accessKey(session, key), identity), session.getExpires()))));
+                        .map(identity -> new VerifiedSession(new KeyHolder(SessionToken.accessKey(session, key), identity), session.getExpires()))));
     }
 
     /** Runs a lookup, and on a miss retries it after reloading the identities, unless the same name missed recently. */
-    public <T> Optional<T> orReloaded(String name, Supplier<Optional<T>> search) {
+    public <T> Optional<T> findOrReload(String name, Supplier<Optional<T>> search) {
         long loads = state.loads;
         Optional<T> found = search.get();
         if (found.isPresent()) return found;
         Instant now = clock.instant();
         Instant before = unknown.get(name);
-        if (before != null && now.isBefore(before.plusSeconds(UNKNOWN_SECONDS))) return found;
+        if (before != null && now.isBefore(before.plusSeconds(NEGATIVE_CACHE_SECONDS))) return found;
         reloadAfter(loads);
         found = search.get();
-        if (unknown.size() >= MOST_UNKNOWN_KEYS) unknown.clear();
+        if (unknown.size() >= MAX_UNKNOWN_KEYS) unknown.clear();
         if (found.isEmpty()) unknown.put(name, now);
         else unknown.remove(name);
         return found;
@@ -219,25 +219,25 @@ public final class StoredIdentities implements Supplier<Identities> {
      */
     public SignedSession sign(IamSession.Builder session) throws IOException {
         if (state.signing.isEmpty()) {
-            MemoryReads.requireWaiting();
+            MemoryReads.requireBlockingAllowed();
             IamSessionKey first = IamSessionKey.newBuilder().setId(newKeys.letters(8)).setSecret(ByteString.copyFrom(
                     newKeys.bytes(SIGNING_KEY_BYTES))).setCreated(clock.instant().getEpochSecond()).build();
-            records.makeSessionKey(files, first);
+            records.createSessionKey(files, first);
             load();
         }
         IamSessionKey key = state.signing.getFirst();
-        IamSession whole = session.setKeyId(key.getId()).setAccessKey(newKeys.id("ASIA")).build();
+        IamSession complete = session.setKeyId(key.getId()).setAccessKey(newKeys.id("ASIA")).build();
         return new SignedSession(
-                SessionToken.accessKey(whole, key), SessionToken.of(whole, key), Instant.ofEpochSecond(whole.getExpires()));
+                SessionToken.accessKey(complete, key), SessionToken.of(complete, key), Instant.ofEpochSecond(complete.getExpires()));
     }
 
     /** The credentials returned for a new session. */
     public record SignedSession(AccessKey key, String token, Instant expires) {}
 
-    private void makeFirst() throws IOException {
+    private void createFirstIdentity() throws IOException {
         Identity identity = Identity.newBuilder().setName(FIRST_NAME).addActions(ActionKind.ADMIN.text())
-                .addCredentials(Credential.newBuilder().setAccessKey(newKeys.letters(NewKeys.ID_LENGTH)).setSecretKey(newKeys.secret()))
-                .addTags(UserTag.newBuilder().setKey(FIRST).setValue("true")).build();
+                .addCredentials(Credential.newBuilder().setAccessKey(newKeys.letters(CredentialGenerator.ID_LENGTH)).setSecretKey(newKeys.secret()))
+                .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true")).build();
         files.change(transaction -> {
             // Another gateway may have created one at the same time.
             if (transaction.find(RecordKind.USERS, FIRST_NAME).isEmpty()) {
@@ -249,7 +249,7 @@ public final class StoredIdentities implements Supplier<Identities> {
     }
 
     private void reload() {
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         try {
             load();
         } catch (IOException | IllegalArgumentException failed) {
@@ -259,7 +259,7 @@ public final class StoredIdentities implements Supplier<Identities> {
 
     private void reloadAfter(long loads) {
         // May block on another thread that is loading them.
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         loadAfter(loads);
     }
 
@@ -280,13 +280,13 @@ public final class StoredIdentities implements Supplier<Identities> {
         Identities all = Identities.of(stored, name -> "", now, LOG::error).with(configured);
         List<Identity> users = stored.users().getIdentitiesList();
         boolean onlyFirst = configured.isEmpty() && users.size() == 1
-                && users.getFirst().getTagsList().stream().anyMatch(tag -> tag.getKey().equals(FIRST));
+                && users.getFirst().getTagsList().stream().anyMatch(tag -> tag.getKey().equals(FIRST_KEY_TAG));
         long expiry = stored.users().getServiceAccountsList().stream().mapToLong(ServiceAccount::getExpiration)
                 .filter(seconds -> seconds > now.getEpochSecond()).min().orElse(Long.MAX_VALUE);
         Optional<AccessKey> first = onlyFirst ? users.getFirst().getCredentialsList().stream().findFirst()
                 .map(key -> new AccessKey(key.getAccessKey(), key.getSecretKey())) : Optional.empty();
-        boolean isOther = first.isPresent() && !first.equals(state.first);
+        boolean hasChanged = first.isPresent() && !first.equals(state.first);
         state = new State(all, first, expiry, records.sessionKeys().getKeysList(), new ConcurrentHashMap<>(), state.loads + 1);
-        if (isOther && now.isBefore(announcedUntil)) announcer.accept(first.get());
+        if (hasChanged && now.isBefore(announcedUntil)) announcer.accept(first.get());
     }
 }

@@ -36,56 +36,56 @@ record LiteralPolicy(List<Rule> rules) {
      */
     record Test(String quantifier, String operator, boolean ifExists, String key, List<String> values) {}
 
-    record Asked(List<String> principals, String action, String resource, Map<String, List<String>> keys) {}
+    record Request(List<String> principals, String action, String resource, Map<String, List<String>> keys) {}
 
     /** One character of a pattern. */
-    private record Sign(char character, boolean isWild) {}
+    private record PatternChar(char character, boolean isWildcard) {}
 
-    Decision decide(Asked asked) {
+    Decision decide(Request request) {
         boolean isAllowed = false;
         for (Rule rule : rules) {
             boolean denies = rule.effect.equals("Deny");
-            if (!applies(rule, asked, denies)) continue;
+            if (!applies(rule, request, denies)) continue;
             if (denies) return Decision.DENY;
             isAllowed = true;
         }
         return isAllowed ? Decision.ALLOW : Decision.NONE;
     }
 
-    private static boolean applies(Rule rule, Asked asked, boolean denies) {
+    private static boolean applies(Rule rule, Request request, boolean denies) {
         boolean isPrincipal = false;
-        for (String name : rule.principals.names) isPrincipal |= name.equals("*") || asked.principals.contains(name);
+        for (String name : rule.principals.names) isPrincipal |= name.equals("*") || request.principals.contains(name);
         if (isPrincipal == rule.principals.isNot) return false;
 
         boolean isAction = false;
         for (String name : rule.actions.names) {
-            isAction |= matches(signs(name.toLowerCase(Locale.ROOT)), asked.action.toLowerCase(Locale.ROOT));
+            isAction |= matches(patternChars(name.toLowerCase(Locale.ROOT)), request.action.toLowerCase(Locale.ROOT));
         }
         if (isAction == rule.actions.isNot) return false;
 
         boolean isResource = false;
         boolean isUnknown = false;
         for (String name : rule.resources.names) {
-            Optional<List<Sign>> pattern = filled(name, asked);
+            Optional<List<PatternChar>> pattern = substitute(name, request);
             isUnknown |= pattern.isEmpty();
-            isResource |= pattern.isPresent() && matches(pattern.get(), asked.resource);
+            isResource |= pattern.isPresent() && matches(pattern.get(), request.resource);
         }
         if (rule.resources.isNot && isUnknown ? !denies : isResource == rule.resources.isNot) return false;
 
         for (Test test : rule.tests) {
-            if (!holds(test, asked).orElse(denies)) return false;
+            if (!holds(test, request).orElse(denies)) return false;
         }
         return true;
     }
 
-    private static Optional<Boolean> holds(Test test, Asked asked) {
-        List<String> given = asked.keys.getOrDefault(test.key.toLowerCase(Locale.ROOT), List.of());
+    private static Optional<Boolean> holds(Test test, Request request) {
+        List<String> given = request.keys.getOrDefault(test.key.toLowerCase(Locale.ROOT), List.of());
         if (test.operator.equals("Null")) {
             return Optional.of(test.values.contains(given.isEmpty() ? "true" : "false"));
         }
-        List<List<Sign>> wanted = new ArrayList<>();
+        List<List<PatternChar>> wanted = new ArrayList<>();
         for (String value : test.values) {
-            Optional<List<Sign>> pattern = filled(value, asked);
+            Optional<List<PatternChar>> pattern = substitute(value, request);
             if (pattern.isEmpty()) return Optional.empty();
             wanted.add(pattern.get());
         }
@@ -102,7 +102,7 @@ record LiteralPolicy(List<Rule> rules) {
         int found = 0;
         for (String value : given) {
             boolean isWanted = false;
-            for (List<Sign> each : wanted) isWanted |= compares(operator, each, value);
+            for (List<PatternChar> each : wanted) isWanted |= compares(operator, each, value);
             found += isWanted ? 1 : 0;
         }
         int others = given.size() - found;
@@ -113,8 +113,8 @@ record LiteralPolicy(List<Rule> rules) {
         });
     }
 
-    private static boolean compares(String operator, List<Sign> wanted, String given) {
-        String text = wanted.stream().map(sign -> String.valueOf(sign.character)).collect(Collectors.joining());
+    private static boolean compares(String operator, List<PatternChar> wanted, String given) {
+        String text = wanted.stream().map(patternChar -> String.valueOf(patternChar.character)).collect(Collectors.joining());
         return switch (operator) {
             case "StringEquals" -> text.equals(given);
             case "StringEqualsIgnoreCase", "Bool" -> text.toLowerCase(Locale.ROOT).equals(given.toLowerCase(Locale.ROOT));
@@ -140,18 +140,18 @@ record LiteralPolicy(List<Rule> rules) {
         return isDate ? Instant.parse(text).getEpochSecond() : Double.parseDouble(text);
     }
 
-    private static boolean matchesArn(List<Sign> wanted, String given) {
-        List<Sign> rest = wanted;
-        String restOfGiven = given;
+    private static boolean matchesArn(List<PatternChar> wanted, String given) {
+        List<PatternChar> rest = wanted;
+        String givenRest = given;
         for (int part = 0; part < 5; part++) {
             int colon = 0;
             while (rest.get(colon).character != ':') colon++;
-            int colonOfGiven = restOfGiven.indexOf(':');
-            if (!matches(rest.subList(0, colon), restOfGiven.substring(0, colonOfGiven))) return false;
+            int givenColon = givenRest.indexOf(':');
+            if (!matches(rest.subList(0, colon), givenRest.substring(0, givenColon))) return false;
             rest = rest.subList(colon + 1, rest.size());
-            restOfGiven = restOfGiven.substring(colonOfGiven + 1);
+            givenRest = givenRest.substring(givenColon + 1);
         }
-        return matches(rest, restOfGiven);
+        return matches(rest, givenRest);
     }
 
     private static boolean contains(String range, String address) {
@@ -171,17 +171,17 @@ record LiteralPolicy(List<Rule> rules) {
         }
     }
 
-    private static List<Sign> signs(String pattern) {
-        return pattern.chars().mapToObj(each -> new Sign((char) each, each == '*' || each == '?')).toList();
+    private static List<PatternChar> patternChars(String pattern) {
+        return pattern.chars().mapToObj(each -> new PatternChar((char) each, each == '*' || each == '?')).toList();
     }
 
     /** Substitutes variables, whose values are never treated as wildcards. Returns empty if a variable has no value. */
-    private static Optional<List<Sign>> filled(String pattern, Asked asked) {
-        List<Sign> all = new ArrayList<>();
+    private static Optional<List<PatternChar>> substitute(String pattern, Request request) {
+        List<PatternChar> all = new ArrayList<>();
         int at = 0;
         while (at < pattern.length()) {
             if (!pattern.startsWith("${", at)) {
-                all.addAll(signs(pattern.substring(at, at + 1)));
+                all.addAll(patternChars(pattern.substring(at, at + 1)));
                 at++;
                 continue;
             }
@@ -190,20 +190,20 @@ record LiteralPolicy(List<Rule> rules) {
             at = end + 1;
             int comma = name.indexOf(", ");
             String value = comma < 0 ? null : name.substring(comma + 3, name.length() - 1);
-            List<String> given = asked.keys.getOrDefault((comma < 0 ? name : name.substring(0, comma)).toLowerCase(Locale.ROOT), List.of());
+            List<String> given = request.keys.getOrDefault((comma < 0 ? name : name.substring(0, comma)).toLowerCase(Locale.ROOT), List.of());
             if (given.size() == 1) value = given.getFirst();
             if (name.length() == 1) value = name;
             if (value == null) return Optional.empty();
-            value.chars().forEach(each -> all.add(new Sign((char) each, false)));
+            value.chars().forEach(each -> all.add(new PatternChar((char) each, false)));
         }
         return Optional.of(all);
     }
 
-    private static boolean matches(List<Sign> pattern, String text) {
+    private static boolean matches(List<PatternChar> pattern, String text) {
         if (pattern.isEmpty()) return text.isEmpty();
-        Sign first = pattern.getFirst();
-        List<Sign> rest = pattern.subList(1, pattern.size());
-        if (first.isWild && first.character == '*') return matches(rest, text) || !text.isEmpty() && matches(pattern, text.substring(1));
-        return !text.isEmpty() && (first.isWild || first.character == text.charAt(0)) && matches(rest, text.substring(1));
+        PatternChar first = pattern.getFirst();
+        List<PatternChar> rest = pattern.subList(1, pattern.size());
+        if (first.isWildcard && first.character == '*') return matches(rest, text) || !text.isEmpty() && matches(pattern, text.substring(1));
+        return !text.isEmpty() && (first.isWildcard || first.character == text.charAt(0)) && matches(rest, text.substring(1));
     }
 }

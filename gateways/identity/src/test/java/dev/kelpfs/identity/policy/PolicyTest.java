@@ -34,7 +34,7 @@ class PolicyTest {
     }
 
     @Test
-    void aRefusalCountsMoreThanAnyPermission() {
+    void denyOverridesAllow() {
         String policy = policy(statement("Allow", "s3:*", "b/*", ""), statement("Deny", "s3:GetObject", "b/shut/*", ""));
         assertThat(decide(policy, ANNA, "s3:GetObject", "b/open/1", Map.of())).isEqualTo(Decision.ALLOW);
         assertThat(decide(policy, ANNA, "s3:GetObject", "b/shut/1", Map.of())).isEqualTo(Decision.DENY);
@@ -43,7 +43,7 @@ class PolicyTest {
     }
 
     @Test
-    void aDenialWinsInWhicheverPolicyItIs() {
+    void denyWinsAcrossPolicies() {
         Policy allows = Policy.parse(policy(statement("Allow", "s3:GetObject", "b/*", "")));
         Policy denies = Policy.parse(policy(statement("Deny", "s3:*", "b/shut/*", "")));
         for (List<Policy> order : List.of(List.of(allows, denies), List.of(denies, allows))) {
@@ -56,7 +56,7 @@ class PolicyTest {
     }
 
     @Test
-    void principalsAreMeantByTheirWholeNames() {
+    void principalsMatchExactly() {
         String policy = "{\"Statement\": {\"Effect\": \"Allow\", \"Principal\": {\"AWS\": [\"arn:aws:iam::000000000000:user/anna\"]},"
                 + " \"Action\": [\"s3:GetObject\"], \"Resource\": \"arn:aws:s3:::b/*\"}}";
         assertThat(decide(policy, ANNA, "s3:getobject", "b/1", Map.of())).isEqualTo(Decision.ALLOW);
@@ -77,7 +77,7 @@ class PolicyTest {
         "IpAddress, 10.1.0.0/16, 10.1.2.3, true", "IpAddress, 10.1.0.0/16, 10.2.0.1, false", "NotIpAddress, 10.1.0.0/16, 10.2.0.1, true",
         "IpAddress, 2001:db8::/32, 2001:db8::1, true", "Null, true, , true", "Null, false, x, true", "Null, true, x, false",
         "Bool, true, TRUE, true"})
-    void conditionsHoldAsAwsHasThem(String operator, String wanted, String given, boolean holds) {
+    void conditionsMatchAwsSemantics(String operator, String wanted, String given, boolean holds) {
         String condition = ", \"Condition\": {\"" + operator + "\": {\"s3:prefix\": \"" + wanted + "\"}}";
         Map<String, List<String>> keys = given == null ? Map.of() : Map.of("s3:prefix", List.of(given));
         assertThat(decide(policy(statement("Allow", "s3:ListBucket", "b", condition)), ANNA, "s3:ListBucket", "b", keys))
@@ -85,18 +85,18 @@ class PolicyTest {
     }
 
     @Test
-    void whatIsNotUnderstoodNeverAllowsAndAlwaysRefuses() {
+    void unknownOperatorFailsClosed() {
         String condition = ", \"Condition\": {\"MoonPhase\": {\"aws:CurrentTime\": \"full\"}}";
         assertThat(decide(policy(statement("Allow", "s3:*", "b", condition)), ANNA, "s3:ListBucket", "b", Map.of()))
                 .isEqualTo(Decision.NONE);
         assertThat(decide(policy(statement("Deny", "s3:*", "b", condition)), ANNA, "s3:ListBucket", "b", Map.of()))
                 .isEqualTo(Decision.DENY);
-        assertThatThrownBy(() -> Policy.parse(policy(statement("Allow", "s3:*", "b", condition))).requireAbout(ACTIONS, "arn:aws:s3:::b"))
+        assertThatThrownBy(() -> Policy.parse(policy(statement("Allow", "s3:*", "b", condition))).requireScopedTo(ACTIONS, "arn:aws:s3:::b"))
                 .hasMessageContaining("unknown operator");
     }
 
     @Test
-    void whatIsStoredWithUnknownMembersDeniesWhatItSaysAndAllowsNothing() {
+    void storedPolicyWithUnknownFieldsFailsClosed() {
         String allowed = statement("Allow", "s3:GetObject", "b/*", "");
         String misspelt = statement("Allow", "s3:PutObject", "b/*", ", \"Conditions\": {\"Bool\": {\"aws:SecureTransport\": \"true\"}}");
         String denied = statement("Deny", "s3:DeleteObject", "b/*", ", \"Comment\": \"kept\"");
@@ -120,14 +120,14 @@ class PolicyTest {
         "${aws:username}/* | anna | b/anna/1 | ALLOW", "${aws:username}/* | anna | b/ben/1 | NONE", "${aws:username}/* | | b/anna/1 | NONE",
         "${aws:username}/* | * | b/ben/1 | NONE", "${aws:username}/* | * | b/*/1 | ALLOW", "${aws:username, 'all'}/* | | b/all/1 | ALLOW",
         "a${*}b | | b/a*b | ALLOW", "a${*}b | | b/a1b | NONE"})
-    void variablesStandForValuesOfTheRequest(String pattern, String name, String resource, Decision expected) {
+    void substitutesRequestVariables(String pattern, String name, String resource, Decision expected) {
         Map<String, List<String>> keys = name == null ? Map.of() : Map.of("aws:username", List.of(name));
         assertThat(decide(policy(statement("Allow", "s3:GetObject", "b/" + pattern, "")), ANNA, "s3:GetObject", resource, keys))
                 .isEqualTo(expected);
     }
 
     @Test
-    void aConditionWithAVariableThatHasNoValueNeverAllowsAndAlwaysDenies() {
+    void conditionWithUnsetVariableFailsClosed() {
         String condition = ", \"Condition\": {\"StringNotEquals\": {\"s3:prefix\": \"${aws:username}\"}}";
         Map<String, List<String>> anna = Map.of("aws:username", List.of("anna"), "s3:prefix", List.of("ben"));
         for (Decision effect : List.of(Decision.ALLOW, Decision.DENY)) {
@@ -142,7 +142,7 @@ class PolicyTest {
     @CsvSource({"ForAnyValue:StringNotEquals, 2, DENY", "ForAnyValue:StringNotEquals, 1, NONE", "ForAnyValue:StringNotEquals, 0, NONE",
         "ForAllValues:StringNotEquals, 2, NONE", "ForAllValues:StringNotEquals, 0, DENY", "StringNotEquals, 2, NONE",
         "ForAnyValue:StringEquals, 2, DENY", "ForAllValues:StringEquals, 2, NONE"})
-    void quantifiersSayWhichValuesHaveToMatch(String operator, int tags, Decision expected) {
+    void evaluatesSetOperators(String operator, int tags, Decision expected) {
         String condition = ", \"Condition\": {\"" + operator + "\": {\"s3:RequestObjectTagKeys\": \"owner\"}}";
         Map<String, List<String>> keys = Map.of("s3:requestobjecttagkeys", List.of("owner", "other").subList(0, tags));
         assertThat(decide(policy(statement("Deny", "s3:PutObject", "b/*", condition)), ANNA, "s3:PutObject", "b/1", keys))
@@ -164,7 +164,7 @@ class PolicyTest {
         "StringEquals | aws:username | ${aws:username} | true", "StringNotEquals | aws:username | anna | true",
         "StringEqualsIfExists | aws:username | anna | true", "ForAllValues:StringEquals | aws:username | anna | true",
         "Null | aws:username | true | true", "Null | aws:username | false | true", "StringEquals | aws:UserAgent | mine | true"})
-    void aConditionRestrictsAPolicyOnlyIfItNamesTheCallers(String operator, String key, String value, boolean isPublic) {
+    void onlyCallerConditionsMakePolicyNonPublic(String operator, String key, String value, boolean isPublic) {
         String condition = ", \"Condition\": {\"" + operator + "\": {\"" + key + "\": \"" + value + "\"}}";
         assertThat(Policy.parse(policy(statement("Allow", "s3:GetObject", "b/*", condition))).isPublic()).isEqualTo(isPublic);
         String also = condition.replace("}}", "}, \"StringEquals\": {\"aws:PrincipalAccount\": \"7\"}}");
@@ -174,7 +174,7 @@ class PolicyTest {
     }
 
     @Test
-    void onlyPoliciesForEverybodyArePublic() {
+    void onlyWildcardAllowIsPublic() {
         assertThat(Policy.parse(policy(statement("Allow", "s3:GetObject", "b/*", ""))).isPublic()).isTrue();
         assertThat(Policy.parse(policy(statement("Deny", "s3:GetObject", "b/*", ""))).isPublic()).isFalse();
         assertThat(Policy.parse(policy(statement("Allow", "s3:GetObject", "b/*", "").replace("Principal", "NotPrincipal"))).isPublic())

@@ -2,7 +2,7 @@ package dev.kelpfs.identity.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.identity.policy.LiteralPolicy.Asked;
+import dev.kelpfs.identity.policy.LiteralPolicy.Request;
 import dev.kelpfs.identity.policy.LiteralPolicy.Names;
 import dev.kelpfs.identity.policy.LiteralPolicy.Rule;
 import dev.kelpfs.identity.policy.LiteralPolicy.Test;
@@ -37,22 +37,22 @@ class SecondOpinionTest {
             "a", "b", "a*", "*b", "?", "a?b", "*", "A", "${aws:username}", "${aws:username}*", "${*}", "a${?}", "${aws:username, 'b'}",
             "${s3:prefix}");
 
-    private static final List<String> OF_TEXTS = List.of("StringEquals", "StringNotEquals", "StringEqualsIgnoreCase",
+    private static final List<String> STRING_OPERATORS = List.of("StringEquals", "StringNotEquals", "StringEqualsIgnoreCase",
             "StringNotEqualsIgnoreCase", "StringLike", "StringNotLike");
-    private static final List<String> ORDERS = List.of(
+    private static final List<String> COMPARISONS = List.of(
             "Equals", "NotEquals", "LessThan", "LessThanEquals", "GreaterThan", "GreaterThanEquals");
 
     /** The request values for a condition key, and the operators and values that conditions use with it. */
     private record Key(List<String> given, List<String> operators, List<String> wanted) {}
 
     private static final Map<String, Key> KEYS = new TreeMap<>(Map.of(
-            "aws:username", new Key(TEXTS, OF_TEXTS, PATTERNS),
-            "s3:prefix", new Key(TEXTS, OF_TEXTS, PATTERNS),
-            "s3:RequestObjectTagKeys", new Key(TEXTS, OF_TEXTS, PATTERNS),
-            "s3:max-keys", new Key(List.of("1", "2", "10"), ORDERS.stream().map("Numeric"::concat).toList(),
+            "aws:username", new Key(TEXTS, STRING_OPERATORS, PATTERNS),
+            "s3:prefix", new Key(TEXTS, STRING_OPERATORS, PATTERNS),
+            "s3:RequestObjectTagKeys", new Key(TEXTS, STRING_OPERATORS, PATTERNS),
+            "s3:max-keys", new Key(List.of("1", "2", "10"), COMPARISONS.stream().map("Numeric"::concat).toList(),
                     List.of("1", "2.0", "10", "5")),
             "aws:CurrentTime", new Key(List.of("2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z", "2027-01-01T00:00:00Z"),
-                    ORDERS.stream().map("Date"::concat).toList(), List.of("2026-01-02T00:00:00Z", "2026-06-01T00:00:00Z")),
+                    COMPARISONS.stream().map("Date"::concat).toList(), List.of("2026-01-02T00:00:00Z", "2026-06-01T00:00:00Z")),
             "aws:SourceIp", new Key(List.of("10.1.2.3", "10.9.0.1", "192.0.2.1", "2001:db8::1", "2001:db9::1"),
                     List.of("IpAddress", "NotIpAddress"),
                     List.of("10.1.0.0/16", "10.0.0.0/8", "10.1.2.3", "0.0.0.0/0", "192.0.2.0/31", "2001:db8::/32", "::/0")),
@@ -62,21 +62,21 @@ class SecondOpinionTest {
                     List.of(USER + "a", USER + "*", "arn:aws:iam::*:user/a", "arn:*:*:*:*:*", "arn:aws:iam::?:user/b*"))));
 
     @org.junit.jupiter.api.Test
-    void twoReadingsOfAPolicyDecideTheSame() {
+    void matchesReferenceEvaluator() {
         Map<Decision, Long> decisions = new ConcurrentHashMap<>();
         SeededRounds.run("SecondOpinionTest", ROUNDS, seed -> {
             RandomGenerator random = seed.random();
             LiteralPolicy literal = new LiteralPolicy(some(random, 3, () -> rule(random)));
-            Asked asked = request(random);
+            Request input = request(random);
             String text = json(literal);
             PolicyRequest request = new PolicyRequest(
-                    asked.principals(), asked.action(), asked.resource(), key -> asked.keys().getOrDefault(key, List.of()));
+                    input.principals(), input.action(), input.resource(), key -> input.keys().getOrDefault(key, List.of()));
             Decision decision = Policy.parse(text).decide(request);
-            assertThat(decision).as("%s against %s", asked, text).isEqualTo(literal.decide(asked));
+            assertThat(decision).as("%s against %s", input, text).isEqualTo(literal.decide(input));
             // Evaluate the same rules as one policy each. The second decision uses state cached by the first.
             PolicySet set = new PolicySet(
                     literal.rules().stream().map(rule -> Policy.parse(json(new LiteralPolicy(List.of(rule))))).toList());
-            assertThat(List.of(set.decide(request), set.decide(request))).as("%s against %s", asked, text).containsOnly(decision);
+            assertThat(List.of(set.decide(request), set.decide(request))).as("%s against %s", input, text).containsOnly(decision);
             decisions.merge(decision, 1L, Long::sum);
         });
         System.out.println("SecondOpinionTest: " + decisions);
@@ -107,21 +107,21 @@ class SecondOpinionTest {
                 name, some(random, 2, () -> one(random, key.wanted)));
     }
 
-    private static Asked request(RandomGenerator random) {
+    private static Request request(RandomGenerator random) {
         Map<String, List<String>> keys = new HashMap<>();
         KEYS.forEach((name, key) -> {
             if (random.nextInt(3) > 0) keys.put(name.toLowerCase(Locale.ROOT), some(random, 2, () -> one(random, key.given)));
         });
         List<String> principals = one(random, List.of(List.of("*"), List.of(USER + "a", "0"), List.of(USER + "b", "0")));
-        return new Asked(principals, one(random, ACTIONS), "arn:aws:s3:::" + one(random, TEXTS), keys);
+        return new Request(principals, one(random, ACTIONS), "arn:aws:s3:::" + one(random, TEXTS), keys);
     }
 
     private static <T> T one(RandomGenerator random, List<T> from) {
         return from.get(random.nextInt(from.size()));
     }
 
-    private static <T> List<T> some(RandomGenerator random, int most, Supplier<T> each) {
-        return new ArrayList<>(Stream.generate(each).limit(1 + random.nextInt(most)).toList());
+    private static <T> List<T> some(RandomGenerator random, int max, Supplier<T> each) {
+        return new ArrayList<>(Stream.generate(each).limit(1 + random.nextInt(max)).toList());
     }
 
     private static String json(LiteralPolicy policy) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class AuthorizationCodeFlowTest {
     /** Otherwise all logged-in users would be logged out whenever the provider is overloaded. */
     @Test
-    void onlyARefusalOfTheProviderCountsAsOne() throws Exception {
+    void transientProviderErrorsAreNotRejections() throws Exception {
         int[] status = {0};
         HttpServer provider = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         provider.createContext("/token", exchange -> {

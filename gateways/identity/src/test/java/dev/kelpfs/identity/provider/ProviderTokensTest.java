@@ -23,15 +23,15 @@ import org.junit.jupiter.api.Test;
 class ProviderTokensTest {
     private static final IdentityProvider PROVIDER = new IdentityProvider("https://id.example.com", List.of("kelp"), Optional.empty());
 
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> requestedPaths = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Optional<String> keys = Optional.empty();
-    private String keysAt = "https://id.example.com/keys";
+    private String jwksUri = "https://id.example.com/keys";
 
     private final ProviderTokens tokens = new ProviderTokens(url -> {
-        asked.add(url.getPath());
+        requestedPaths.add(url.getPath());
         if (keys.isEmpty()) throw new IOException("unreachable");
-        return url.getPath().equals("/.well-known/openid-configuration") ? "{\"jwks_uri\": \"" + keysAt + "\"}" : keys.get();
+        return url.getPath().equals("/.well-known/openid-configuration") ? "{\"jwks_uri\": \"" + jwksUri + "\"}" : keys.get();
     }, () -> now);
 
     private static ECKey key(String id) throws Exception {
@@ -46,26 +46,26 @@ class ProviderTokensTest {
         try {
             return tokens.check(token.serialize(), issuer -> Optional.of(PROVIDER).filter(known -> known.issuer().equals(issuer)))
                     .subject();
-        } catch (TokenException refused) {
-            return refused.problem().name();
+        } catch (TokenException rejected) {
+            return rejected.problem().name();
         }
     }
 
     /** Such a request could, for example, create or delete volumes on a master that the gateway can reach. */
     @Test
-    void aProviderHasNobodyElseAskedWithAQuery() throws Exception {
+    void rejectsJwksUriWithQueryOnOtherHost() throws Exception {
         ECKey key = key("1");
         keys = Optional.of(new JWKSet(key).toString());
-        keysAt = "http://master.internal:9333/col/delete?collection=photos";
+        jwksUri = "http://master.internal:9333/col/delete?collection=photos";
         assertThat(outcome(key)).isEqualTo("NO_KEYS");
-        assertThat(asked).containsExactly("/.well-known/openid-configuration");
+        assertThat(requestedPaths).containsExactly("/.well-known/openid-configuration");
         now = now.plusSeconds(11);
-        keysAt = "https://id.example.com/keys?policy=sign-in";
+        jwksUri = "https://id.example.com/keys?policy=sign-in";
         assertThat(outcome(key)).as("the provider's own host").isEqualTo("anna");
     }
 
     @Test
-    void knownKeysHoldOnAndNewOnesAreFetchedWithPauses() throws Exception {
+    void cachesKeysAndRateLimitsRefresh() throws Exception {
         ECKey first = key("1");
         ECKey second = key("2");
         assertThat(outcome(first)).isEqualTo("NO_KEYS");
@@ -74,10 +74,10 @@ class ProviderTokensTest {
         now = now.plusSeconds(11);
         assertThat(outcome(first)).isEqualTo("anna");
 
-        asked.clear();
+        requestedPaths.clear();
         keys = Optional.of(new JWKSet(List.of(first, second)).toString());
         assertThat(List.of(outcome(second), outcome(second), outcome(first))).containsExactly("INVALID", "INVALID", "anna");
-        assertThat(asked).isEmpty();
+        assertThat(requestedPaths).isEmpty();
         now = now.plusSeconds(11);
         assertThat(outcome(second)).isEqualTo("anna");
 

@@ -19,7 +19,7 @@ class SessionTokenTest {
 
     /** Gateways running other releases must be able to read it. */
     @Test
-    void theFormatStays() {
+    void formatIsStable() {
         String token = SessionToken.of(SESSION, KEY);
         assertThat(token).isEqualTo("RX-wbEJTmZAFoKcIDi3KH4n_Jz2mBKJPvTDwwQomXG0KAmsxEgtBU0lBRVhBTVBMRSoEc3luYw");
         assertThat(SessionToken.accessKey(SESSION, KEY).secret()).isEqualTo("+GWmywwIfUbl8B83qGsord1GIvbB8PHW4mhnmwLP");
@@ -27,7 +27,7 @@ class SessionTokenTest {
     }
 
     @Test
-    void noChangedByteIsAccepted() {
+    void rejectsAnyModifiedByte() {
         byte[] token = Base64.getUrlDecoder().decode(SessionToken.of(SESSION, KEY));
         for (int i = 0; i < token.length; i++) {
             byte[] changed = token.clone();

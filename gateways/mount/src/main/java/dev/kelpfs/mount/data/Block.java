@@ -1,6 +1,6 @@
 package dev.kelpfs.mount.data;
 
-import dev.kelpfs.mount.data.BlockMemory.Space;
+import dev.kelpfs.mount.data.BlockPool.Space;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
@@ -14,19 +14,19 @@ import java.util.concurrent.atomic.AtomicInteger;
  * is then reused by a new {@code Block} object, so a stale reference can neither retain nor read it. Thread-safe.
  */
 final class Block {
-    private final BlockMemory memory;
+    private final BlockPool memory;
     private final Space space;
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
     private final CompletableFuture<Block> filled = new CompletableFuture<>();
 
-    Block(BlockMemory memory, Space space) {
+    Block(BlockPool memory, Space space) {
         this.memory = memory;
         this.space = space;
     }
 
     /** Writes the block's content. */
     @FunctionalInterface
-    interface Filling {
+    interface Filler {
         void fill(ByteBuffer to) throws IOException;
     }
 
@@ -35,16 +35,16 @@ final class Block {
      *
      * @throws IllegalStateException if the count is zero, since the memory may have been reused
      */
-    Block hold() {
-        if (holders.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0) throw new IllegalStateException("block has already been released");
+    Block retain() {
+        if (refCount.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0) throw new IllegalStateException("block has already been released");
         return this;
     }
 
     /** Decrements the reference count. Must be called once per reference. */
     void release() {
-        int left = holders.decrementAndGet();
-        if (left < 0) throw new IllegalStateException("block released too many times");
-        if (left == 0) memory.giveBack(space);
+        int remaining = refCount.decrementAndGet();
+        if (remaining < 0) throw new IllegalStateException("block released too many times");
+        if (remaining == 0) memory.recycle(space);
     }
 
     /**
@@ -52,7 +52,7 @@ final class Block {
      *
      * @param length the content length; the rest of the block is zeroed
      */
-    void fill(int length, Filling content) {
+    void fill(int length, Filler content) {
         try {
             content.fill(space.bytes().asSlice(0, length).asByteBuffer());
             space.bytes().asSlice(length).fill((byte) 0);
@@ -81,7 +81,7 @@ final class Block {
         try {
             return filled.join().space.bytes().asSlice(from, count);
         } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException unread) throw unread.getCause();
+            if (failed.getCause() instanceof UncheckedIOException readFailure) throw readFailure.getCause();
             throw failed;
         }
     }

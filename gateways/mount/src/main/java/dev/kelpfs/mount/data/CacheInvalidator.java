@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class CacheInvalidator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheInvalidator.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
     /**
      * Maximum refresh attempts for a file that is continuously written locally. Later accesses also query the filer.
      */
-    private static final int MOST_QUESTIONS = 3;
+    private static final int MAX_REFRESH_ATTEMPTS = 3;
     private static final long OVERLAP_NANOS = 5_000_000_000L;
 
     private final MountContext mount;
@@ -46,9 +46,9 @@ public final class CacheInvalidator implements AutoCloseable {
     }
 
     public static CacheInvalidator start(MountContext mount, OpenInodes files, KernelCache kernel) {
-        CacheInvalidator follower = new CacheInvalidator(mount, files, kernel);
-        follower.thread.start();
-        return follower;
+        CacheInvalidator invalidator = new CacheInvalidator(mount, files, kernel);
+        invalidator.thread.start();
+        return invalidator;
     }
 
     private void run() {
@@ -74,13 +74,13 @@ public final class CacheInvalidator implements AutoCloseable {
                 LOG.error("failed to apply a remote change; restarting the subscription", failed);
             }
             mount.freshness().follow(false);
-            if (isClosed || !pause()) return;
+            if (isClosed || !backOff()) return;
         }
     }
 
-    private boolean pause() {
+    private boolean backOff() {
         try {
-            mount.ticker().sleep(PAUSE);
+            mount.ticker().sleep(RECONNECT_BACKOFF);
             return true;
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
@@ -91,7 +91,7 @@ public final class CacheInvalidator implements AutoCloseable {
     private void apply(SubscribeMetadataResponse event) throws IOException {
         EventNotification change = event.getEventNotification();
         if (!change.hasOldEntry() && !change.hasNewEntry()) return;
-        mount.freshness().othersChanged();
+        mount.freshness().recordRemoteChange();
         String from = event.getDirectory();
         String to = change.getNewParentPath().isEmpty() ? from : change.getNewParentPath();
         boolean isInPlace = change.hasOldEntry() && change.hasNewEntry() && from.equals(to)
@@ -109,7 +109,7 @@ public final class CacheInvalidator implements AutoCloseable {
                     .filter(node -> node.attributes().isDirectory() || files.find(node).isPresent()).isPresent();
             if (change.hasNewEntry() && newDirectory.isEmpty() && isUsed) {
                 moveTo(to, directory.get(), name, change.getNewEntry().getName(), inode);
-                forget(directory.get(), name);
+                invalidate(directory.get(), name);
                 return;
             }
             // A locally open file keeps its node, so that writes go to its new path.
@@ -118,14 +118,14 @@ public final class CacheInvalidator implements AutoCloseable {
             } else {
                 mount.nodes().removeFile(directory.get(), name, inode);
             }
-            forget(directory.get(), name);
+            invalidate(directory.get(), name);
         }
-        if (change.hasNewEntry() && newDirectory.isPresent()) forget(newDirectory.get(), change.getNewEntry().getName());
+        if (change.hasNewEntry() && newDirectory.isPresent()) invalidate(newDirectory.get(), change.getNewEntry().getName());
     }
 
     /** Moves an open file or a directory into a directory that the kernel has not looked up. */
     private void moveTo(String path, Inode from, String name, String newName, long inode) throws IOException {
-        List<Inode> looked = new ArrayList<>();
+        List<Inode> lookedUp = new ArrayList<>();
         try {
             Inode directory = mount.nodes().root();
             String top = mount.nodes().path(directory).orElse("/");
@@ -136,14 +136,14 @@ public final class CacheInvalidator implements AutoCloseable {
                 if (each.isEmpty()) continue;
                 Optional<Entry> entry = mount.remote().find(at.append('/').append(each).toString());
                 if (entry.isEmpty()) return;
-                directory = mount.nodes().look(directory, each, mount.attributes().of(entry.get()));
-                looked.add(directory);
+                directory = mount.nodes().lookup(directory, each, mount.attributes().of(entry.get()));
+                lookedUp.add(directory);
             }
             if (isInside) move(from, name, directory, newName, inode);
             else mount.nodes().removeFile(from, name, inode);
         } finally {
             // Nodes that have children are retained.
-            for (Inode node : looked.reversed()) mount.nodes().forget(node.id(), 1);
+            for (Inode node : lookedUp.reversed()) mount.nodes().forget(node.id(), 1);
         }
     }
 
@@ -157,9 +157,9 @@ public final class CacheInvalidator implements AutoCloseable {
         mount.renames().readLock().lock();
         try {
             if (isAt(from, name, inode)) return;
-            boolean isHere = mount.nodes().find(from, name).filter(node -> node.attributes().inode() == inode).isPresent();
+            boolean isLocal = mount.nodes().find(from, name).filter(node -> node.attributes().inode() == inode).isPresent();
             // If it has no local name, it may have been deleted since.
-            if (!isHere && !isAt(to, newName, inode)) return;
+            if (!isLocal && !isAt(to, newName, inode)) return;
             Optional<Inode> other = mount.nodes().find(to, newName).filter(node -> node.attributes().inode() != inode);
             if (other.isPresent() && isAt(to, newName, other.get().attributes().inode())) mount.nodes().removeFile(from, name, inode);
             else mount.nodes().moveFile(from, name, to, newName, inode);
@@ -175,41 +175,41 @@ public final class CacheInvalidator implements AutoCloseable {
         return there.filter(entry -> mount.attributes().of(entry).inode() == inode).isPresent();
     }
 
-    private void forget(Inode directory, String name) {
+    private void invalidate(Inode directory, String name) {
         mount.freshness().nameChanged(directory, name);
         directory.setComplete(false);
         directory.expire(mount.ticker().nanos());
-        kernel.forgetName(directory.id(), name);
-        kernel.forgetContent(directory.id());
+        kernel.invalidateEntry(directory.id(), name);
+        kernel.invalidateContent(directory.id());
     }
 
-    private void update(String directory, Entry sent) throws IOException {
+    private void update(String directory, Entry received) throws IOException {
         Optional<Inode> parent = mount.nodes().find(directory);
-        Optional<Inode> known = parent.flatMap(there -> mount.nodes().find(there, sent.getName()));
-        if (known.isEmpty()) known = mount.nodes().findLinked(sent.getAttributes().getInode());
+        Optional<Inode> known = parent.flatMap(there -> mount.nodes().find(there, received.getName()));
+        if (known.isEmpty()) known = mount.nodes().findLinked(received.getAttributes().getInode());
         if (known.isEmpty()) {
             // A listing in progress may contain the old version.
-            parent.ifPresent(there -> mount.freshness().nameChanged(there, sent.getName()));
+            parent.ifPresent(there -> mount.freshness().nameChanged(there, received.getName()));
             return;
         }
         Inode node = known.get();
-        Entry entry = ChunkIds.withText(sent);
+        Entry entry = ChunkIds.withText(received);
         FileAttributes seen = mount.attributes().of(entry);
         if (seen.inode() != node.attributes().inode()) {
-            parent.ifPresent(there -> forget(there, sent.getName()));
+            parent.ifPresent(there -> invalidate(there, received.getName()));
             return;
         }
         Optional<OpenInode> open = files.find(node);
         if (open.isPresent()) refresh(open.get(), node, entry, seen);
-        mount.freshness().othersChanged(node);
+        mount.freshness().recordRemoteChange(node);
         node.expire(mount.ticker().nanos());
         long stamp = ContentStamp.of(entry);
         if (seen.isDirectory() || node.contentStamp() == stamp) {
-            kernel.forgetAttributes(node.id());
+            kernel.invalidateAttributes(node.id());
             return;
         }
         node.setContentStamp(0);
-        kernel.forgetContent(node.id());
+        kernel.invalidateContent(node.id());
     }
 
     /**
@@ -217,13 +217,13 @@ public final class CacheInvalidator implements AutoCloseable {
      *
      * @param reported the entry from the event, which may predate local commits
      */
-    private void refresh(OpenInode file, Inode node, Entry told, FileAttributes seen) throws IOException {
+    private void refresh(OpenInode file, Inode node, Entry reported, FileAttributes seen) throws IOException {
         Freshness.Mark mark = mount.freshness().mark();
-        if (!mount.freshness().isChangedHereLately(node)) {
-            file.refresh(told, seen, mark);
+        if (!mount.freshness().hasRecentLocalChange(node)) {
+            file.refresh(reported, seen, mark);
             if (!mount.freshness().isChangedSince(node, mark)) return;
         }
-        for (int i = 0; i < MOST_QUESTIONS && !file.hasChanges(); i++) {
+        for (int i = 0; i < MAX_REFRESH_ATTEMPTS && !file.hasChanges(); i++) {
             mark = mount.freshness().mark();
             Optional<String> path = mount.nodes().path(node);
             Optional<Entry> current = path.isEmpty() ? Optional.empty() : mount.remote().find(path.get());

@@ -13,13 +13,13 @@ final class ChangedChunks {
      *
      * @param truncateTo the new length of the existing content; larger than the file to keep all of it
      */
-    static Entry apply(Entry entry, long cut, List<FileChunk> added) {
+    static Entry apply(Entry entry, long truncateTo, List<FileChunk> added) {
         Entry.Builder all = entry.toBuilder().clearChunks();
         long latest = 0;
         for (FileChunk chunk : entry.getChunksList()) {
             latest = Math.max(latest, chunk.getModifiedTsNs());
-            if (chunk.getOffset() >= cut) continue;
-            all.addChunks(chunk.getOffset() + chunk.getSize() <= cut ? chunk : chunk.toBuilder().setSize(cut - chunk.getOffset()).build());
+            if (chunk.getOffset() >= truncateTo) continue;
+            all.addChunks(chunk.getOffset() + chunk.getSize() <= truncateTo ? chunk : chunk.toBuilder().setSize(truncateTo - chunk.getOffset()).build());
         }
         for (FileChunk chunk : added) {
             latest = Math.max(latest + 1, chunk.getModifiedTsNs());

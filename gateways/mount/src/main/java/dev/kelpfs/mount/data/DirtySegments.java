@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * chunk size. Not thread-safe.
  */
 final class DirtySegments {
-    private static final int SMALLEST_BYTES = 4 << 10;
+    private static final int MIN_SEGMENT_BYTES = 4 << 10;
 
-    private final int mostBytes;
+    private final int maxSegmentBytes;
     private final TreeMap<Long, Segment> segments = new TreeMap<>();
     private final List<Segment> full = new ArrayList<>();
     private long bytes;
@@ -43,8 +43,8 @@ final class DirtySegments {
         }
     }
 
-    DirtySegments(int mostBytes) {
-        this.mostBytes = mostBytes;
+    DirtySegments(int maxSegmentBytes) {
+        this.maxSegmentBytes = maxSegmentBytes;
     }
 
     /** Returns the number of dirty bytes. */
@@ -69,19 +69,19 @@ final class DirtySegments {
             }
             Long next = segments.higherKey(at);
             int gap = (int) Math.min(data.remaining(), next == null ? Long.MAX_VALUE : next - at);
-            if (segment == null || segment.end() != at || segment.length == mostBytes) {
+            if (segment == null || segment.end() != at || segment.length == maxSegmentBytes) {
                 // A write this large is likely to continue, so allocate the full size now instead of copying later.
-                int first = gap >= mostBytes / 2 ? mostBytes : Math.max(SMALLEST_BYTES, gap);
-                segment = new Segment(at, new byte[Math.min(mostBytes, first)], 0);
+                int initialCapacity = gap >= maxSegmentBytes / 2 ? maxSegmentBytes : Math.max(MIN_SEGMENT_BYTES, gap);
+                segment = new Segment(at, new byte[Math.min(maxSegmentBytes, initialCapacity)], 0);
                 segments.put(at, segment);
             }
-            int count = Math.min(gap, mostBytes - segment.length);
+            int count = Math.min(gap, maxSegmentBytes - segment.length);
             grow(segment, segment.length + count);
             data.get(segment.content, segment.length, count);
             segment.length += count;
             bytes += count;
             at += count;
-            if (segment.length == mostBytes) full.add(segment);
+            if (segment.length == maxSegmentBytes) full.add(segment);
         }
     }
 
@@ -101,16 +101,16 @@ final class DirtySegments {
 
     private void grow(Segment segment, int needed) {
         if (needed <= segment.content.length) return;
-        int larger = (int) Math.min(mostBytes, Math.max(needed, 2L * segment.content.length));
+        int larger = (int) Math.min(maxSegmentBytes, Math.max(needed, 2L * segment.content.length));
         segment.content = Arrays.copyOf(segment.content, larger);
     }
 
     /** Returns the segments that overlap a range, in file order. */
     List<Segment> between(long from, long to) {
         if (segments.isEmpty()) return List.of();
-        Long first = segments.floorKey(from);
+        Long initialCapacity = segments.floorKey(from);
         List<Segment> found = new ArrayList<>();
-        for (Segment segment : segments.subMap(first == null ? from : first, to).values()) {
+        for (Segment segment : segments.subMap(initialCapacity == null ? from : initialCapacity, to).values()) {
             if (segment.end() > from) found.add(segment);
         }
         return found;
@@ -126,7 +126,7 @@ final class DirtySegments {
     }
 
     /** Discards data past the new end of the file. */
-    void cut(long size) {
+    void truncate(long size) {
         for (Segment segment : List.copyOf(segments.tailMap(size, true).values())) remove(segment);
         Map.Entry<Long, Segment> last = segments.lowerEntry(size);
         if (last == null || last.getValue().end() <= size) return;

@@ -14,7 +14,7 @@ public final class Freshness {
     private static final long SHORT_NANOS = 1_000_000_000;
     private static final long NOT_FOLLOWED = -1;
     /** How long changes are remembered. Older responses are assumed to have raced with a change. */
-    private static final long REMEMBERED_NANOS = 20_000_000_000L;
+    private static final long HISTORY_NANOS = 20_000_000_000L;
 
     private final Ticker ticker;
     private final long longNanos;
@@ -23,9 +23,9 @@ public final class Freshness {
     /** Written by a single thread. */
     private volatile long epoch;
     /** Recent local changes, by node ID. */
-    private final RecentChanges<Long> here = new RecentChanges<>(REMEMBERED_NANOS);
-    private final RecentChanges<Long> byOthers = new RecentChanges<>(REMEMBERED_NANOS);
-    private final RecentChanges<Name> names = new RecentChanges<>(REMEMBERED_NANOS);
+    private final RecentChanges<Long> localChanges = new RecentChanges<>(HISTORY_NANOS);
+    private final RecentChanges<Long> remoteChanges = new RecentChanges<>(HISTORY_NANOS);
+    private final RecentChanges<Name> names = new RecentChanges<>(HISTORY_NANOS);
 
     /** A directory entry that was created, deleted or renamed, or whose file is not known locally. */
     private record Name(long directory, String name) {}
@@ -66,26 +66,26 @@ public final class Freshness {
         return mark.changes != NOT_FOLLOWED && isFollowing && changes.get() == mark.changes;
     }
 
-    private boolean isForgotten(Mark mark) {
-        return ticker.nanos() - mark.nanos >= REMEMBERED_NANOS;
+    private boolean isBeyondHistory(Mark mark) {
+        return ticker.nanos() - mark.nanos >= HISTORY_NANOS;
     }
 
     /** Returns whether a node may have changed since the mark, which makes the filer's response stale. */
     public boolean isChangedSince(Inode node, Mark mark) {
-        return here.isLater(node.id(), mark.nanos) || byOthers.isLater(node.id(), mark.nanos) || isForgotten(mark);
+        return localChanges.isLater(node.id(), mark.nanos) || remoteChanges.isLater(node.id(), mark.nanos) || isBeyondHistory(mark);
     }
 
     /** Returns whether, since the mark, a name may have been rebound to another file or its file has changed. */
     public boolean isNameChangedSince(Inode directory, String name, Mark mark) {
-        return names.isLater(new Name(directory.id(), name), mark.nanos) || isForgotten(mark);
+        return names.isLater(new Name(directory.id(), name), mark.nanos) || isBeyondHistory(mark);
     }
 
     /**
      * Returns whether a node was changed locally in the last few seconds, in which case change events may be older than
      * the local state.
      */
-    boolean isChangedHereLately(Inode node) {
-        return here.has(node.id());
+    boolean hasRecentLocalChange(Inode node) {
+        return localChanges.has(node.id());
     }
 
     /**
@@ -112,22 +112,22 @@ public final class Freshness {
         synchronized (node) {
             long valid = isChangedSince(node, mark) ? 0 : validNanos(mark);
             node.setAttributes(seen, ticker.nanos() + valid);
-            changedHere(node);
+            recordLocalChange(node);
             return valid;
         }
     }
 
     /** Applies uncommitted local changes to a node. */
-    void setUnstored(Inode node, FileAttributes now) {
+    void setUncommitted(Inode node, FileAttributes now) {
         synchronized (node) {
             node.setAttributes(now, ticker.nanos());
-            changedHere(node);
+            recordLocalChange(node);
         }
     }
 
     /** Records a local change to a node. Call this after updating the node. */
-    public void changedHere(Inode node) {
-        here.add(node.id(), ticker.nanos());
+    public void recordLocalChange(Inode node) {
+        localChanges.add(node.id(), ticker.nanos());
     }
 
     /**
@@ -139,13 +139,13 @@ public final class Freshness {
     }
 
     /** Records a remote change. Must be called before looking up the affected nodes. */
-    void othersChanged() {
+    void recordRemoteChange() {
         changes.incrementAndGet();
     }
 
     /** Records a remote change to a node. */
-    void othersChanged(Inode node) {
-        byOthers.add(node.id(), ticker.nanos());
+    void recordRemoteChange(Inode node) {
+        remoteChanges.add(node.id(), ticker.nanos());
     }
 
     synchronized void follow(boolean now) {

@@ -9,7 +9,7 @@ import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.kernel.MustWaitException;
-import dev.kelpfs.mount.kernel.ReadAnswer;
+import dev.kelpfs.mount.kernel.ReadResponse;
 import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.mount.tree.KnownNode;
 import dev.kelpfs.wire.filer.Entry;
@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenInode {
     /** Writes up to this size are sent inline with the entry change, which saves the requests to a volume server. */
-    private static final int MOST_PIECE_BYTES = 256 << 10;
+    private static final int MAX_INLINE_BYTES = 256 << 10;
     /**
      * Maximum concurrent chunk uploads per file; faster writers block. A higher limit would grow the heap of
      * {@code weed mount}.
      */
-    private static final int MOST_UPLOADS = 5;
+    private static final int MAX_UPLOADS = 5;
 
     private final MountContext mount;
     private final Inode node;
@@ -71,7 +71,7 @@ public final class OpenInode {
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
 
-    OpenInode(MountContext mount, Inode node, Entry entry, BlockMemory readMemory, WriteMemory memory) {
+    OpenInode(MountContext mount, Inode node, Entry entry, BlockPool readMemory, WriteMemory memory) {
         this.mount = mount;
         this.node = node;
         this.entry = entry;
@@ -112,7 +112,7 @@ public final class OpenInode {
     }
 
     /** Uploads all buffered data to the volume servers to free memory. It is committed to the filer later. */
-    void unload() throws IOException {
+    void spill() throws IOException {
         locked(() -> {
             upload(dirty.all(), false);
             dirty.clear();
@@ -137,7 +137,7 @@ public final class OpenInode {
         if (!lock.tryLock()) return;
         try {
             Optional<KnownNode> known = pending == null && !isLocked ? mount.nodes().known(node) : Optional.empty();
-            if (known.isEmpty() || known.get().isSamePlace(recorded)) return;
+            if (known.isEmpty() || known.get().hasSameLocation(recorded)) return;
             mount.log().add(List.of(known.get()));
             recorded = known.get();
         } finally {
@@ -203,7 +203,7 @@ public final class OpenInode {
     public long acceptChange(Entry current, FileAttributes seen, Freshness.Mark mark) throws IOException {
         return locked(() -> {
             if (pending != null) {
-                show(seen);
+                publish(seen);
                 return 0L;
             }
             // After concurrent changes, the next access queries the filer.
@@ -224,10 +224,10 @@ public final class OpenInode {
      *
      * @param maxBytes the maximum number of bytes to read
      */
-    public void read(long offset, int wanted, ReadAnswer to) throws IOException {
+    public void read(long offset, int maxBytes, ReadResponse to) throws IOException {
         record Source(Entry stored, long size, int count, List<Segment> inMemory) {}
         Source source = locked(() -> {
-            int count = Math.clamp(size - offset, 0, wanted);
+            int count = Math.clamp(size - offset, 0, maxBytes);
             List<Segment> parts = new ArrayList<>();
             for (SegmentUpload upload : uploads) parts.add(upload.segment);
             parts.addAll(dirty.between(offset, offset + count));
@@ -241,12 +241,12 @@ public final class OpenInode {
         }
         ByteBuffer part = to.reserve(source.count);
         boolean isInMemory = source.inMemory.stream().anyMatch(each -> each.start <= offset && each.end() >= offset + source.count);
-        if (!isInMemory) reads.read(source.stored, source.size, offset, source.count, new CopiedAnswer(part));
+        if (!isInMemory) reads.read(source.stored, source.size, offset, source.count, new CopyingReadResponse(part));
         for (Segment segment : source.inMemory) segment.copyTo(part, offset);
     }
 
     private Entry stored() {
-        takeStoredUploads();
+        collectFinishedUploads();
         Entry known = stored;
         if (known != null) return known;
         long cut = pending != null && pending.hasCutTo() ? pending.getCutTo() : Long.MAX_VALUE;
@@ -255,7 +255,7 @@ public final class OpenInode {
         return computed;
     }
 
-    private void takeStoredUploads() {
+    private void collectFinishedUploads() {
         while (!uploads.isEmpty() && uploads.element().isStored()) {
             try {
                 add(uploads.element().await());
@@ -280,11 +280,11 @@ public final class OpenInode {
     public void write(long offset, ByteBuffer data, boolean appends, boolean losesPrivileges) throws IOException {
         int count = data.remaining();
         locked(() -> {
-            takeStoredUploads();
-            if (uploads.size() >= MOST_UPLOADS) {
+            collectFinishedUploads();
+            if (uploads.size() >= MAX_UPLOADS) {
                 MustWaitException.check();
                 uploads.element().await();
-                takeStoredUploads();
+                collectFinishedUploads();
             }
             for (SegmentUpload upload : uploads) {
                 // The upload is retried on close. Report the failure now, because many applications ignore errors from
@@ -294,7 +294,7 @@ public final class OpenInode {
             boolean wasAppending = pending != null && pending.hasAppendedAt();
             boolean hasOtherData = pending != null && !wasAppending && (pending.hasCutTo() || hasNewData());
             if ((wasAppending && !appends) || (appends && hasOtherData) ) commit(false);
-            takeContentOut();
+            moveInlineContentToChunk();
             long at = appends ? size : offset;
             EntryModification.Builder change = pending();
             if (appends && !change.hasAppendedAt()) change.setAppendedAt(size);
@@ -303,7 +303,7 @@ public final class OpenInode {
             long now = mount.now();
             change.setModifiedNs(now).setChangedNs(now);
             if (losesPrivileges) dropPrivileges(change);
-            show();
+            publish();
             List<Segment> full = dirty.takeFull();
             if (!full.isEmpty()) upload(full, false);
             return count;
@@ -314,7 +314,7 @@ public final class OpenInode {
      * Has the filer move a small file's inline content into a chunk, because inline content cannot be partially
      * modified.
      */
-    private void takeContentOut() throws IOException {
+    private void moveInlineContentToChunk() throws IOException {
         if (entry.getContent().isEmpty()) return;
         pending().setLeastSize(size);
         commit(false);
@@ -336,13 +336,13 @@ public final class OpenInode {
 
     private void dropPrivileges(EntryModification.Builder change) {
         int mode = node.attributes().mode();
-        int left = FileModes.withoutPrivileges(mode);
-        if (left != mode) change.setFileMode(FileModes.toEntry(left));
+        int unprivileged = FileModes.withoutPrivileges(mode);
+        if (unprivileged != mode) change.setFileMode(FileModes.toEntry(unprivileged));
     }
 
     /** Publishes the local state in the attributes that the kernel sees. */
-    private void show() {
-        show(node.attributes());
+    private void publish() {
+        publish(node.attributes());
     }
 
     /**
@@ -350,9 +350,9 @@ public final class OpenInode {
      *
      * @param seen the last known filer attributes, without local changes
      */
-    private void show(FileAttributes seen) {
+    private void publish(FileAttributes seen) {
         EntryModification.Builder change = pending();
-        mount.freshness().setUnstored(node, mount.attributes().changed(seen, change, size));
+        mount.freshness().setUncommitted(node, mount.attributes().changed(seen, change, size));
     }
 
     /** Stages attribute changes for the next commit. */
@@ -360,7 +360,7 @@ public final class OpenInode {
         locked(() -> {
             EntryModification.Builder change = pending();
             attributes.accept(change);
-            show();
+            publish();
             return change;
         });
     }
@@ -369,12 +369,12 @@ public final class OpenInode {
     public void resize(long changed, boolean losesPrivileges) throws IOException {
         locked(() -> {
             if (pending != null && pending.hasAppendedAt()) commit(false);
-            if (changed != 0) takeContentOut();
+            if (changed != 0) moveInlineContentToChunk();
             // Uploaded data cannot be truncated in place, so commit it and truncate the entry instead.
             if (changed < size && (!uploads.isEmpty() || !added.isEmpty())) commit(false);
             EntryModification.Builder change = pending();
             if (changed < size) {
-                dirty.cut(changed);
+                dirty.truncate(changed);
                 change.setCutTo(change.hasCutTo() ? Math.min(change.getCutTo(), changed) : changed).clearLeastSize();
                 if (changed == 0) entry = entry.toBuilder().clearContent().build();
             }
@@ -384,7 +384,7 @@ public final class OpenInode {
             long now = mount.now();
             change.setModifiedNs(now).setChangedNs(now);
             if (losesPrivileges) dropPrivileges(change);
-            show();
+            publish();
             return changed;
         });
     }
@@ -415,7 +415,7 @@ public final class OpenInode {
     }
 
     private void commit(String path, boolean durable) throws IOException {
-        boolean isSmall = uploads.isEmpty() && dirty.bytes() <= MOST_PIECE_BYTES && mount.remote().followsRules();
+        boolean isSmall = uploads.isEmpty() && dirty.bytes() <= MAX_INLINE_BYTES && mount.remote().followsRules();
         if (!isSmall) {
             upload(dirty.all(), durable);
             dirty.clear();
@@ -470,7 +470,7 @@ public final class OpenInode {
      */
     EntryModification unstored(String path) throws IOException {
         return locked(() -> {
-            takeStoredUploads();
+            collectFinishedUploads();
             EntryModification.Builder change = (pending == null ? EntryModification.newBuilder() : pending.clone())
                     .setPath(path).setInode(entry.getAttributes().getInode()).addAllChunks(added);
             for (SegmentUpload upload : uploads) addPiece(upload.segment, change, false);
@@ -498,7 +498,7 @@ public final class OpenInode {
         if (hasChanges()) commit(false);
         return locked(() -> {
             if (offset >= size) throw new ErrnoException(Errno.ENXIO, "offset is past the end of the file");
-            return SparseParts.next(stored(), size, offset, data);
+            return SparseRanges.next(stored(), size, offset, data);
         });
     }
 
@@ -524,15 +524,15 @@ public final class OpenInode {
         return locked(() -> {
             dropRecord();
             if (pending == null && orphaned.isEmpty()) return List.of();
-            List<FileChunk> unneeded = new ArrayList<>(orphaned);
+            List<FileChunk> unreferenced = new ArrayList<>(orphaned);
             while (!uploads.isEmpty()) {
                 SegmentUpload upload = uploads.remove();
-                if (!upload.hasFailed()) unneeded.add(upload.await());
+                if (!upload.hasFailed()) unreferenced.add(upload.await());
             }
-            unneeded.addAll(added);
+            unreferenced.addAll(added);
             added.clear();
             orphaned = List.of();
-            return unneeded;
+            return unreferenced;
         });
     }
 }

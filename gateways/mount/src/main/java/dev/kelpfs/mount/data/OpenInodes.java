@@ -25,9 +25,9 @@ public final class OpenInodes {
     private static final int READ_BLOCKS = 32;
 
     private final MountContext mount;
-    private final UnstoredChanges unstored;
-    private final ReentrantLock unloading = new ReentrantLock();
-    private final BlockMemory readMemory = new BlockMemory(READ_BLOCKS);
+    private final WriteSpool unstored;
+    private final ReentrantLock spillLock = new ReentrantLock();
+    private final BlockPool readMemory = new BlockPool(READ_BLOCKS);
     private final WriteMemory writeMemory;
     /** Open files by node ID. */
     @GuardedBy("itself")
@@ -36,12 +36,12 @@ public final class OpenInodes {
     private static final class Opened {
         final OpenInode file;
         final Inode node;
-        int times;
+        int openCount;
         /**
          * Whether the cluster failed to accept the file's changes, which keeps it in the table even after the last
          * close.
          */
-        boolean isUnstored;
+        boolean hasFailedCommit;
         /**
          * Whether the file was opened under a previous mount process. Its open count is then unknown, so
          * {@code openCount} is unreliable.
@@ -62,7 +62,7 @@ public final class OpenInodes {
      * @param unstored saves changes that the cluster does not accept
      * @param writeBytes the size of the write buffer; writers block when it is full
      */
-    public OpenInodes(MountContext mount, UnstoredChanges unstored, long writeBytes) {
+    public OpenInodes(MountContext mount, WriteSpool unstored, long writeBytes) {
         this.writeMemory = new WriteMemory(writeBytes);
         this.mount = mount;
         this.unstored = unstored;
@@ -76,10 +76,10 @@ public final class OpenInodes {
     public OpenInode open(Inode node, Entry entry) {
         synchronized (files) {
             Opened opened = files.computeIfAbsent(node.id(), id -> {
-                mount.nodes().hold(node);
+                mount.nodes().pin(node);
                 return new Opened(new OpenInode(mount, node, entry, readMemory, writeMemory), node);
             });
-            opened.times++;
+            opened.openCount++;
             return opened.file;
         }
     }
@@ -88,11 +88,11 @@ public final class OpenInodes {
      * Increments the open count of a file previously found open. Returns empty if it has since been closed for the last
      * time, in which case it is fully committed.
      */
-    public Optional<OpenInode> openAgain(Inode node, OpenInode file) {
+    public Optional<OpenInode> reopen(Inode node, OpenInode file) {
         synchronized (files) {
             Opened opened = files.get(node.id());
             if (opened == null || opened.file != file) return Optional.empty();
-            opened.times++;
+            opened.openCount++;
             return Optional.of(file);
         }
     }
@@ -115,7 +115,7 @@ public final class OpenInodes {
             opened = files.get(node);
             if (opened == null || !opened.isAdopted) return;
         }
-        end(opened);
+        evict(opened);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class OpenInodes {
      *
      * @param file the instance found before the change
      */
-    public void changedByName(Inode node, OpenInode file) throws IOException {
+    public void onChangedByPath(Inode node, OpenInode file) throws IOException {
         synchronized (files) {
             Opened opened = files.get(node.id());
             boolean isOpen = opened != null && opened.file == file && !(opened.isAdopted && opened.isClosed);
@@ -144,14 +144,14 @@ public final class OpenInodes {
      */
     public void orphaned(Inode node, OpenInode file, Entry last) throws IOException {
         // It may have been closed and reopened since.
-        OpenInode left = find(node).orElse(file);
-        left.orphan(last.getChunksList());
-        if (find(node).isEmpty()) dropData(node, left);
+        OpenInode current = find(node).orElse(file);
+        current.orphan(last.getChunksList());
+        if (find(node).isEmpty()) dropData(node, current);
     }
 
     private boolean isUnused(Opened opened) {
-        boolean isClosed = opened.isAdopted ? opened.isClosed && mount.nodes().isOnlyHeld(opened.node) : opened.times == 0;
-        return isClosed && !opened.isUnstored;
+        boolean isClosed = opened.isAdopted ? opened.isClosed && mount.nodes().isOnlyPinned(opened.node) : opened.openCount == 0;
+        return isClosed && !opened.hasFailedCommit;
     }
 
     /** Records in the node log the files that another process could take over. */
@@ -176,12 +176,12 @@ public final class OpenInodes {
      * errors from close, but all of them see this one.
      */
     public void requireStorable() throws IOException {
-        if (unstored.isWaiting()) {
+        if (unstored.hasLeftovers()) {
             throw new IOException("writes saved in " + unstored.directory() + " have not been committed to the cluster yet; rejecting new writes until they are");
         }
         synchronized (files) {
             for (Opened opened : files.values()) {
-                if (!opened.isUnstored) continue;
+                if (!opened.hasFailedCommit) continue;
                 throw new IOException(mount.nodes().path(opened.node).orElse("a file") + " has not been committed to the cluster yet; rejecting new writes until it is");
             }
         }
@@ -194,7 +194,7 @@ public final class OpenInodes {
     public void awaitMemory() throws IOException {
         if (!writeMemory.isFull()) return;
         MustWaitException.check();
-        unloading.lock();
+        spillLock.lock();
         try {
             List<OpenInode> largest;
             synchronized (files) {
@@ -203,10 +203,10 @@ public final class OpenInodes {
             }
             for (OpenInode file : largest) {
                 if (!writeMemory.isFull()) return;
-                file.unload();
+                file.spill();
             }
         } finally {
-            unloading.unlock();
+            spillLock.unlock();
         }
     }
 
@@ -221,7 +221,7 @@ public final class OpenInodes {
     /** Commits a file on close, and throws if the cluster did not accept the writes. */
     public void flush(Inode node) throws IOException {
         Opened opened = opened(node);
-        if (opened.isUnstored && opened.file.isReported()) return;
+        if (opened.hasFailedCommit && opened.file.isReported()) return;
         store(opened);
     }
 
@@ -236,16 +236,16 @@ public final class OpenInodes {
         }
         synchronized (files) {
             opened.isClosed = true;
-            opened.times--;
+            opened.openCount--;
         }
-        end(opened);
+        evict(opened);
     }
 
     /**
      * Removes a file from the table, unless it is still open or has uncommitted changes. Blocks only on threads where
      * that is allowed.
      */
-    private void end(Opened opened) {
+    private void evict(Opened opened) {
         if (MustWaitException.mayWait()) storeAndForget(opened);
         else mount.threads().execute(() -> storeAndForget(opened));
     }
@@ -295,11 +295,11 @@ public final class OpenInodes {
         } catch (IOException failed) {
             Optional<String> path = mount.nodes().path(opened.node);
             if (Failures.errno(failed) == Errno.EIO && path.isPresent()) {
-                unstored.keep(opened.file.storedStamp(), opened.file.unstored(path.get()));
+                unstored.save(opened.file.storedStamp(), opened.file.unstored(path.get()));
                 LOG.error("failed to commit {}; the writes are saved in {} and will be retried continuously, even" + " after a restart",
                         path.get(), unstored.directory());
                 synchronized (files) {
-                    opened.isUnstored = true;
+                    opened.hasFailedCommit = true;
                 }
             }
             throw failed;
@@ -307,10 +307,10 @@ public final class OpenInodes {
     }
 
     /** Retries failed commits. */
-    public void storeAgain() {
+    public void retryFailedCommits() {
         List<Opened> waiting;
         synchronized (files) {
-            waiting = files.values().stream().filter(opened -> opened.isUnstored).toList();
+            waiting = files.values().stream().filter(opened -> opened.hasFailedCommit).toList();
         }
         for (Opened opened : waiting) {
             try {
@@ -318,9 +318,9 @@ public final class OpenInodes {
                 unstored.remove(opened.node.attributes().inode());
                 LOG.info("committed {} after retrying", mount.nodes().path(opened.node).orElse("a deleted file"));
                 synchronized (files) {
-                    opened.isUnstored = false;
+                    opened.hasFailedCommit = false;
                 }
-                end(opened);
+                evict(opened);
             } catch (IOException failed) {
                 LOG.debug("commit retry failed: {}", failed.getMessage());
             }
@@ -335,7 +335,7 @@ public final class OpenInodes {
         }
         for (Opened opened : all) {
             try {
-                if (!opened.isUnstored) store(opened);
+                if (!opened.hasFailedCommit) store(opened);
             } catch (IOException failed) {
                 LOG.error("failed to commit a file's buffered writes", failed);
             }

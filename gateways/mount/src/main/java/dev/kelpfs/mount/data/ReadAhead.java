@@ -1,9 +1,9 @@
 package dev.kelpfs.mount.data;
 
-import static dev.kelpfs.mount.data.BlockMemory.BLOCK_BYTES;
+import static dev.kelpfs.mount.data.BlockPool.BLOCK_BYTES;
 
 import dev.kelpfs.mount.kernel.MustWaitException;
-import dev.kelpfs.mount.kernel.ReadAnswer;
+import dev.kelpfs.mount.kernel.ReadResponse;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadAhead {
     /** Maximum number of blocks to prefetch. The window starts at one and doubles while reads stay sequential. */
-    private static final int MOST_AHEAD = 8;
+    private static final int MAX_AHEAD = 8;
     private static final int NEAR_BLOCKS = 2;
 
     private final StoredBytes remote;
     private final Executor threads;
-    private final BlockMemory memory;
+    private final BlockPool memory;
     /** Cached blocks by index. Each is retained until it is removed. */
     private final Map<Long, Block> blocks = new HashMap<>();
-    private @Nullable ChunksByPlace source;
+    private @Nullable ChunkRangeIndex source;
     private long next;
     private long current;
     private int ahead = 1;
@@ -45,7 +45,7 @@ final class ReadAhead {
      *
      * @param memory the block pool shared by all files of the mount
      */
-    ReadAhead(StoredBytes remote, Executor threads, BlockMemory memory) {
+    ReadAhead(StoredBytes remote, Executor threads, BlockPool memory) {
         this.remote = remote;
         this.threads = threads;
         this.memory = memory;
@@ -57,9 +57,9 @@ final class ReadAhead {
      * @param stored the file as currently stored; bytes past its data read as zeros
      * @param size the file size, past which nothing is read
      */
-    void read(Entry stored, long size, long offset, int count, ReadAnswer to) throws IOException {
+    void read(Entry stored, long size, long offset, int count, ReadResponse to) throws IOException {
         long end = offset + count;
-        ChunksByPlace content = content(stored);
+        ChunkRangeIndex content = content(stored);
         for (long at = offset; at < end; ) {
             Block block = block(content, size, at, end);
             if (block == null) {
@@ -73,9 +73,9 @@ final class ReadAhead {
             try {
                 if (!block.isFilled()) MustWaitException.check();
                 bytes = block.bytes(from, part);
-            } catch (Throwable unread) {
+            } catch (Throwable readFailure) {
                 block.release();
-                throw unread;
+                throw readFailure;
             }
             // The response now owns the reference and releases it, even on failure.
             to.putInPlace(bytes, block::release);
@@ -83,28 +83,28 @@ final class ReadAhead {
         }
     }
 
-    private synchronized ChunksByPlace content(Entry stored) {
-        ChunksByPlace known = source;
-        return known != null && known.file() == stored ? known : ChunksByPlace.of(stored);
+    private synchronized ChunkRangeIndex content(Entry stored) {
+        ChunkRangeIndex known = source;
+        return known != null && known.file() == stored ? known : ChunkRangeIndex.of(stored);
     }
 
     /** Returns the block that contains an offset, which the caller must release, or null to read without a block. */
-    private synchronized @Nullable Block block(ChunksByPlace content, long size, long at, long end) {
+    private synchronized @Nullable Block block(ChunkRangeIndex content, long size, long at, long end) {
         if (source != content) {
             clear();
             source = content;
         }
         long index = at / BLOCK_BYTES;
-        boolean goesOn = at == 0 || blocks.containsKey(index) || Math.abs(at - next) < BLOCK_BYTES;
+        boolean isSequential = at == 0 || blocks.containsKey(index) || Math.abs(at - next) < BLOCK_BYTES;
         next = Math.max(end, at);
-        if (!goesOn) return null;
+        if (!isSequential) return null;
         Block block = start(content, size, index);
-        if (block != null) block.hold();
+        if (block != null) block.retain();
         // Often only the first bytes of a large file are needed. The kernel has several requests in flight, which
         // arrive in any order.
         boolean isNear = Math.abs(index - current) <= NEAR_BLOCKS;
         if (!isNear) ahead = 1;
-        else if (index > current) ahead = Math.min(MOST_AHEAD, ahead * 2);
+        else if (index > current) ahead = Math.min(MAX_AHEAD, ahead * 2);
         current = isNear ? Math.max(index, current) : index;
         if (at > 0) {
             for (long more = index + 1; more <= index + ahead && more * BLOCK_BYTES < size; more++) start(content, size, more);
@@ -117,18 +117,18 @@ final class ReadAhead {
         return block;
     }
 
-    private @Nullable Block start(ChunksByPlace content, long size, long index) {
+    private @Nullable Block start(ChunkRangeIndex content, long size, long index) {
         Block known = blocks.get(index);
         if (known != null && !known.hasFailed()) return known;
         if (known != null) {
             blocks.remove(index);
             known.release();
         }
-        Block started = memory.tryTake();
+        Block started = memory.tryAllocate();
         if (started == null) return null;
         long from = index * BLOCK_BYTES;
         int length = (int) Math.min(BLOCK_BYTES, size - from);
-        started.hold();
+        started.retain();
         try {
             threads.execute(() -> {
                 try {

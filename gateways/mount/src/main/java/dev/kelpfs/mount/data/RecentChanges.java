@@ -11,34 +11,34 @@ import java.util.Map;
  * @param <K> the key type
  */
 final class RecentChanges<K> {
-    private final long keptNanos;
+    private final long retentionNanos;
     /** Change times, oldest first. */
     @GuardedBy("itself")
     private final Map<K, Long> times = new LinkedHashMap<>();
 
-    RecentChanges(long keptNanos) {
-        this.keptNanos = keptNanos;
+    RecentChanges(long retentionNanos) {
+        this.retentionNanos = retentionNanos;
     }
 
     void add(K changed, long nowNanos) {
         synchronized (times) {
             times.remove(changed);
             times.put(changed, nowNanos);
-            for (Iterator<Long> oldest = times.values().iterator(); nowNanos - oldest.next() >= keptNanos; ) oldest.remove();
+            for (Iterator<Long> oldest = times.values().iterator(); nowNanos - oldest.next() >= retentionNanos; ) oldest.remove();
         }
     }
 
-    boolean has(K wanted) {
+    boolean has(K key) {
         synchronized (times) {
-            return times.containsKey(wanted);
+            return times.containsKey(key);
         }
     }
 
     /** Returns whether the key's last change is later than the given time. */
-    boolean isLater(K wanted, long thanNanos) {
+    boolean isLater(K key, long sinceNanos) {
         synchronized (times) {
-            Long changed = times.get(wanted);
-            return changed != null && changed - thanNanos > 0;
+            Long changed = times.get(key);
+            return changed != null && changed - sinceNanos > 0;
         }
     }
 }

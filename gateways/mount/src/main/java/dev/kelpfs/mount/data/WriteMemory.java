@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the written bytes not yet uploaded to the volume servers, across all files of a mount. Thread-safe. */
 final class WriteMemory {
-    private final long mostBytes;
+    private final long maxBytes;
     private final AtomicLong used = new AtomicLong();
 
-    WriteMemory(long mostBytes) {
-        this.mostBytes = mostBytes;
+    WriteMemory(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     void add(long bytes) {
@@ -16,6 +16,6 @@ final class WriteMemory {
     }
 
     boolean isFull() {
-        return used.get() >= mostBytes;
+        return used.get() >= maxBytes;
     }
 }

@@ -81,7 +81,7 @@ public final class ClusterFiles {
      * Sends a request. Any failure without an outcome is treated as a server error, even if its message says that
      * something was not found.
      */
-    private static EntryOutcome ask(Request request) throws IOException {
+    private static EntryOutcome execute(Request request) throws IOException {
         try {
             return request.send();
         } catch (FilerException failed) {
@@ -104,7 +104,7 @@ public final class ClusterFiles {
     public Created create(String path, Entry entry) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
-        EntryOutcome outcome = ask(() -> filer.conditionally().create(ConditionalCreate.newBuilder().setNeedsDirectory(true)
+        EntryOutcome outcome = execute(() -> filer.conditionally().create(ConditionalCreate.newBuilder().setNeedsDirectory(true)
                 .setCreate(CreateEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
                         .setEntry(entry.toBuilder().setName(path.substring(slash + 1))).setOExcl(true).addSignatures(signature))
                 .build()));
@@ -120,16 +120,16 @@ public final class ClusterFiles {
     public Entry modify(EntryModification.Builder change) throws IOException {
         MustWaitException.check();
         EntryModification sent = change.clearSignatures().addSignatures(signature).build();
-        return Failures.requireAccepted(ask(() -> filer.conditionally().modify(sent))).getEntry();
+        return Failures.requireAccepted(execute(() -> filer.conditionally().modify(sent))).getEntry();
     }
 
     /** Deletes a file or an empty directory. */
     public void delete(String path) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
-        boolean wasThere = filer.delete(DeleteEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+        boolean existed = filer.delete(DeleteEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
                 .setName(path.substring(slash + 1)).setIsDeleteData(true).addSignatures(signature).build());
-        if (!wasThere) throw new ErrnoException(Errno.ENOENT, path + " was deleted by another client");
+        if (!existed) throw new ErrnoException(Errno.ENOENT, path + " was deleted by another client");
     }
 
     /**
@@ -139,7 +139,7 @@ public final class ClusterFiles {
      */
     public void rename(String from, String to, boolean replaces) throws IOException {
         MustWaitException.check();
-        Failures.requireAccepted(ask(() -> filer.conditionally().rename(ConditionalRename.newBuilder()
+        Failures.requireAccepted(execute(() -> filer.conditionally().rename(ConditionalRename.newBuilder()
                 .setFrom(from).setTo(to).setReplaces(replaces).addSignatures(signature).build())));
     }
 
@@ -150,9 +150,9 @@ public final class ClusterFiles {
      * @return the entry, if this was its last link; its data is then kept and must be passed to {@link #dropData}
      */
     public Optional<Entry> deleteOpen(String path, Predicate<Entry> isOpen) throws IOException {
-        return change(List.of(path), names -> {
-            Optional<Entry> last = Optional.of(require(names, path)).filter(there -> there.getHardLinkCounter() <= 1 && isOpen.test(there));
-            names.delete(path, last.isPresent());
+        return change(List.of(path), transaction -> {
+            Optional<Entry> last = Optional.of(require(transaction, path)).filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
+            transaction.delete(path, last.isPresent());
             return last;
         });
     }
@@ -164,12 +164,12 @@ public final class ClusterFiles {
      * @param isOpen see {@link #deleteOpen}
      */
     public Optional<Entry> renameOverOpen(String from, String to, long nowNanos, Predicate<Entry> isOpen) throws IOException {
-        return change(List.of(from, to), names -> {
-            Entry file = require(names, from);
-            Optional<Entry> last = names.find(to).filter(there -> there.getHardLinkCounter() <= 1 && isOpen.test(there));
-            names.delete(to, last.isPresent());
-            names.delete(from, true);
-            names.put(to, changed(file, nowNanos));
+        return change(List.of(from, to), transaction -> {
+            Entry file = require(transaction, from);
+            Optional<Entry> last = transaction.find(to).filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
+            transaction.delete(to, last.isPresent());
+            transaction.delete(from, true);
+            transaction.put(to, changed(file, nowNanos));
             return last;
         });
     }
@@ -182,9 +182,9 @@ public final class ClusterFiles {
      */
     public void dropData(String path, List<FileChunk> chunks) throws IOException {
         if (chunks.isEmpty()) return;
-        change(List.of(path), names -> {
-            names.put(path, Entry.newBuilder().addAllChunks(chunks).build());
-            names.delete(path, false);
+        change(List.of(path), transaction -> {
+            transaction.put(path, Entry.newBuilder().addAllChunks(chunks).build());
+            transaction.delete(path, false);
             return path;
         });
     }
@@ -195,13 +195,13 @@ public final class ClusterFiles {
      * @param nowNanos the new change time of both
      */
     public void exchange(String one, String other, long nowNanos) throws IOException {
-        change(List.of(one, other), names -> {
-            Entry first = require(names, one);
-            Entry second = require(names, other);
-            names.delete(one, true);
-            names.delete(other, true);
-            names.put(one, changed(second, nowNanos));
-            names.put(other, changed(first, nowNanos));
+        change(List.of(one, other), transaction -> {
+            Entry first = require(transaction, one);
+            Entry second = require(transaction, other);
+            transaction.delete(one, true);
+            transaction.delete(other, true);
+            transaction.put(one, changed(second, nowNanos));
+            transaction.put(other, changed(first, nowNanos));
             return first;
         });
     }
@@ -219,20 +219,20 @@ public final class ClusterFiles {
      * @return the updated entry
      */
     public Entry link(String existing, String name, ByteString newId, long nowSeconds, int nowNanos) throws IOException {
-        return change(List.of(existing, name), names -> {
-            Entry file = require(names, existing);
-            if (names.find(name).isPresent()) throw new ErrnoException(Errno.EEXIST, name + " already exists");
+        return change(List.of(existing, name), transaction -> {
+            Entry file = require(transaction, existing);
+            if (transaction.find(name).isPresent()) throw new ErrnoException(Errno.EEXIST, name + " already exists");
             Entry.Builder linked = file.toBuilder().setHardLinkCounter(Math.max(1, file.getHardLinkCounter()) + 1);
             if (file.getHardLinkId().isEmpty()) linked.setHardLinkId(newId);
             linked.getAttributesBuilder().setCtime(nowSeconds).setCtimeNs(nowNanos);
-            names.put(existing, linked.build());
-            names.put(name, linked.build());
+            transaction.put(existing, linked.build());
+            transaction.put(name, linked.build());
             return linked.build();
         });
     }
 
-    private static Entry require(Transaction names, String path) throws IOException {
-        return names.find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
+    private static Entry require(Transaction transaction, String path) throws IOException {
+        return transaction.find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
     }
 
     private <T> T change(List<String> paths, Transaction.Step<T> step) throws IOException {

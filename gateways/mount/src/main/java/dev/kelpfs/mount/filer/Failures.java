@@ -14,8 +14,8 @@ public final class Failures {
     public static int errno(Throwable failure) {
         return switch (failure) {
             case ErrnoException known -> known.errno();
-            case StaleNodeException lost -> Errno.ESTALE;
-            case FilerException refused -> switch (refused.reason()) {
+            case StaleNodeException stale -> Errno.ESTALE;
+            case FilerException rejected -> switch (rejected.reason()) {
                 case NOT_FOUND -> Errno.ENOENT;
                 case ALREADY_EXISTS -> Errno.EEXIST;
                 case IS_DIRECTORY -> Errno.EISDIR;
@@ -25,8 +25,8 @@ public final class Failures {
                 case READ_ONLY -> Errno.EROFS;
                 case WRITE_ONCE -> Errno.EPERM;
                 case BUSY -> Errno.EBUSY;
-                case NO_ROOM -> Errno.ENOSPC;
-                case PRECONDITION_FAILED, REFUSED, UNREACHABLE, OUTCOME_UNKNOWN -> Errno.EIO;
+                case NO_SPACE -> Errno.ENOSPC;
+                case PRECONDITION_FAILED, REJECTED, UNREACHABLE, OUTCOME_UNKNOWN -> Errno.EIO;
             };
             default -> Errno.EIO;
         };

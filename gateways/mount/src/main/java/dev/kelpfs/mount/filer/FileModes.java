@@ -57,7 +57,7 @@ public final class FileModes {
 
     /** Clears the setuid and setgid bits, as required when an unprivileged user modifies a file. */
     public static int withoutPrivileges(int mode) {
-        int left = mode & ~SETUID;
-        return (mode & 0010) != 0 ? left & ~SETGID : left;
+        int cleared = mode & ~SETUID;
+        return (mode & 0010) != 0 ? cleared & ~SETGID : cleared;
     }
 }

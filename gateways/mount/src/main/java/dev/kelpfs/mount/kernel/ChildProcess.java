@@ -11,7 +11,7 @@ import java.util.Map;
 /** Spawns processes that inherit file descriptors, which {@link ProcessBuilder} cannot do. Thread-safe. */
 final class ChildProcess {
     private static final int ACTIONS_BYTES = 256;
-    private static final int USUAL_DESCRIPTORS = 3;
+    private static final int STANDARD_DESCRIPTORS = 3;
 
     private ChildProcess() {}
 
@@ -29,7 +29,7 @@ final class ChildProcess {
         MemorySegment actions = arena.allocate(ACTIONS_BYTES);
         MemorySegment process = arena.allocate(Integer.BYTES);
         SystemCalls.call(SystemCalls.SPAWN_ACTIONS, state, actions.address(), 0, 0, 0, 0);
-        int next = USUAL_DESCRIPTORS;
+        int next = STANDARD_DESCRIPTORS;
         for (Map.Entry<Integer, Integer> each : descriptors.entrySet()) {
             SystemCalls.call(SystemCalls.SPAWN_DESCRIPTOR, state, actions.address(), each.getValue(), each.getKey(), 0, 0);
             next = Math.max(next, each.getKey() + 1);
@@ -40,7 +40,7 @@ final class ChildProcess {
         int failure;
         try {
             failure = (int) (long) SystemCalls.SPAWN.invokeExact(state, process.address(), arena.allocateFrom(command.getFirst()).address(),
-                    actions.address(), 0L, texts(arena, command), texts(arena, environment));
+                    actions.address(), 0L, stringArray(arena, command), stringArray(arena, environment));
         } catch (Throwable impossible) {
             throw new IllegalStateException("native call does not match its linked signature", impossible);
         }
@@ -48,8 +48,8 @@ final class ChildProcess {
         throw new IOException("cannot start " + command.getFirst() + " (errno " + failure + ")");
     }
 
-    private static long texts(Arena arena, List<String> texts) {
-        List<Long> addresses = new ArrayList<>(texts.stream().map(each -> arena.allocateFrom(each).address()).toList());
+    private static long stringArray(Arena arena, List<String> stringArray) {
+        List<Long> addresses = new ArrayList<>(stringArray.stream().map(each -> arena.allocateFrom(each).address()).toList());
         addresses.add(0L);
         return arena.allocateFrom(ValueLayout.JAVA_LONG, addresses.stream().mapToLong(Long::longValue).toArray()).address();
     }

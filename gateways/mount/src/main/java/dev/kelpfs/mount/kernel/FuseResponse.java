@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>See {@code struct fuse_out_header} and the {@code _out} structures.
  */
-public final class FuseResponse implements ReadAnswer {
+public final class FuseResponse implements ReadResponse {
     public static final int HEADER_BYTES = 16;
     private static final int ENTRY_BYTES = 128;
     private static final int NAME_BYTES = 24;
@@ -90,8 +90,8 @@ public final class FuseResponse implements ReadAnswer {
     @Override
     public ByteBuffer reserve(int count) {
         if (memory != null && (!parts.isEmpty() || count > message.capacity() - end)) {
-            Buffer more = memory.take(count);
-            putInPlace(more.memory.asSlice(0, count), () -> memory.giveBack(more));
+            Buffer more = memory.acquire(count);
+            putInPlace(more.memory.asSlice(0, count), () -> memory.release(more));
             return more.bytes.slice(0, count);
         }
         ByteBuffer part = message.slice(end, count);
@@ -101,16 +101,16 @@ public final class FuseResponse implements ReadAnswer {
 
     @Override
     public void putInPlace(MemorySegment bytes, Runnable release) {
-        if (parts.isEmpty()) parts = new ArrayList<>(ResponseBuffers.MOST_PARTS);
-        if (parts.size() == ResponseBuffers.MOST_PARTS) {
+        if (parts.isEmpty()) parts = new ArrayList<>(ResponseBuffers.MAX_PARTS);
+        if (parts.size() == ResponseBuffers.MAX_PARTS) {
             release.run();
-            throw new IllegalStateException("response has more than " + ResponseBuffers.MOST_PARTS + " parts");
+            throw new IllegalStateException("response has more than " + ResponseBuffers.MAX_PARTS + " parts");
         }
         parts.add(new Part(bytes, release));
     }
 
     /** Truncates the body to the given length. */
-    public void shorten(int bytes) {
+    public void truncate(int bytes) {
         end = HEADER_BYTES + bytes;
     }
 
@@ -146,7 +146,7 @@ public final class FuseResponse implements ReadAnswer {
     }
 
     /** Writes a negative entry, which the kernel may cache for the given time. */
-    public FuseResponse putAbsence(long validNs) {
+    public FuseResponse putNegativeEntry(long validNs) {
         int start = end;
         putLong(0).putLong(0).putLong(validNs / EpochNanos.PER_SECOND).putLong(0).putInt(nanos(validNs));
         while (end < start + ENTRY_BYTES) putInt(0);
@@ -176,7 +176,7 @@ public final class FuseResponse implements ReadAnswer {
         int padded = NAME_BYTES + name.length + 7 & ~7;
         if (bytes() + padded + (withEntry ? ENTRY_BYTES : 0) > limit) return false;
         if (withEntry) {
-            if (node == 0) putAbsence(0);
+            if (node == 0) putNegativeEntry(0);
             else putEntry(node, file, nameNs, validNs);
         }
         int start = end;
@@ -209,7 +209,7 @@ public final class FuseResponse implements ReadAnswer {
      *
      * @return the message length
      */
-    int completeNotice(int code) {
+    int completeNotification(int code) {
         message.putInt(0, end).putInt(4, code).putLong(8, 0);
         return end;
     }

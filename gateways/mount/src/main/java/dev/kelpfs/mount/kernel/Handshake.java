@@ -8,11 +8,11 @@ final class Handshake {
     private static final int MAJOR = 7;
     private static final int MINOR = 38;
     private static final int ASYNC_READ = 1;
-    private static final int LOCKS_OF_PARTS = 1 << 1;
-    private static final int LOCKS_OF_FILES = 1 << 10;
+    private static final int POSIX_LOCKS = 1 << 1;
+    private static final int FLOCK_LOCKS = 1 << 10;
     private static final int BIG_WRITES = 1 << 5;
-    private static final int LISTS_WITH_ATTRIBUTES = 1 << 13;
-    private static final int LISTS_AS_NEEDED = 1 << 14;
+    private static final int DO_READDIRPLUS = 1 << 13;
+    private static final int READDIRPLUS_AUTO = 1 << 14;
     private static final int ASYNC_DIRECT = 1 << 15;
     private static final int PARALLEL_DIRECTORIES = 1 << 18;
     private static final int MAX_PAGES = 1 << 22;
@@ -24,31 +24,31 @@ final class Handshake {
      * The features to request. Atomic truncate-on-open is omitted: the kernel would reject opening a running executable
      * only after it had been truncated, which would kill the process.
      */
-    private static final int WANTED = ASYNC_READ | LOCKS_OF_PARTS | LOCKS_OF_FILES | BIG_WRITES
-            | LISTS_WITH_ATTRIBUTES | LISTS_AS_NEEDED | ASYNC_DIRECT | PARALLEL_DIRECTORIES | MAX_PAGES | CACHES_SYMLINKS
+    private static final int REQUESTED_FLAGS = ASYNC_READ | POSIX_LOCKS | FLOCK_LOCKS | BIG_WRITES
+            | DO_READDIRPLUS | READDIRPLUS_AUTO | ASYNC_DIRECT | PARALLEL_DIRECTORIES | MAX_PAGES | CACHES_SYMLINKS
             | EXPLICIT_INVALIDATION | KILLS_PRIVILEGES;
-    private static final int MOST_IN_BACKGROUND = 128;
-    private static final int CONGESTED = 96;
+    private static final int MAX_BACKGROUND = 128;
+    private static final int CONGESTION_THRESHOLD = 96;
     private static final int PAGE_BYTES = 4096;
     private static final int UNUSED_WORDS = 8;
 
-    private static final int HAS_MORE_FLAGS = 1 << 30;
+    private static final int INIT_EXT = 1 << 30;
     /** The kernel can resend unanswered requests. Bit 7 of the extended flags. */
-    private static final int SENDS_AGAIN = 1 << 7;
+    private static final int HAS_RESEND = 1 << 7;
 
     private Handshake() {}
 
     /** Returns whether another process can take over the connection. */
-    static boolean canContinue(FuseRequest first) {
-        return (first.intAt(12) & HAS_MORE_FLAGS) != 0 && (first.intAt(16) & SENDS_AGAIN) != 0;
+    static boolean canResume(FuseRequest init) {
+        return (init.intAt(12) & INIT_EXT) != 0 && (init.intAt(16) & HAS_RESEND) != 0;
     }
 
-    static void respond(FuseRequest first, FuseResponse response) {
-        int minor = Math.min(MINOR, first.intAt(4));
-        response.putInt(MAJOR).putInt(minor).putInt(KernelConnection.MOST_DATA_BYTES).putInt(first.intAt(12) & WANTED);
-        response.putInt(CONGESTED << 16 | MOST_IN_BACKGROUND).putInt(KernelConnection.MOST_DATA_BYTES);
+    static void respond(FuseRequest init, FuseResponse response) {
+        int minor = Math.min(MINOR, init.intAt(4));
+        response.putInt(MAJOR).putInt(minor).putInt(KernelConnection.MAX_DATA_BYTES).putInt(init.intAt(12) & REQUESTED_FLAGS);
+        response.putInt(CONGESTION_THRESHOLD << 16 | MAX_BACKGROUND).putInt(KernelConnection.MAX_DATA_BYTES);
         // Timestamp granularity is one nanosecond.
-        response.putInt(1).putInt(KernelConnection.MOST_DATA_BYTES / PAGE_BYTES);
+        response.putInt(1).putInt(KernelConnection.MAX_DATA_BYTES / PAGE_BYTES);
         for (int i = 0; i < UNUSED_WORDS; i++) response.putInt(0);
     }
 }

@@ -6,10 +6,10 @@ package dev.kelpfs.mount.kernel;
  */
 public interface KernelCache {
     /** Invalidates a directory entry, whether positive or negative. */
-    void forgetName(long directory, String name);
+    void invalidateEntry(long directory, String name);
 
     /** Invalidates a file's content and attributes, or a directory's listing. */
-    void forgetContent(long node);
+    void invalidateContent(long node);
 
-    void forgetAttributes(long node);
+    void invalidateAttributes(long node);
 }

@@ -26,42 +26,42 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KernelConnection implements KernelCache, AutoCloseable {
     /** Maximum payload of a request or response; the kernel never sends more. */
-    public static final int MOST_DATA_BYTES = 1 << 20;
+    public static final int MAX_DATA_BYTES = 1 << 20;
     private static final int RECEIVERS = 4;
     private static final int IDLE_SECONDS = 60;
     private static final int PAGE_BYTES = 4096;
-    private static final int FORGET_INODE = 2;
-    private static final int FORGET_NAME = 3;
-    private static final int SEND_AGAIN = 7;
-    private static final int FORGET_ALL_NAMES = 8;
-    private static final int MESSAGE_BYTES = MOST_DATA_BYTES + PAGE_BYTES;
+    private static final int INVALIDATE_INODE = 2;
+    private static final int INVALIDATE_ENTRY = 3;
+    private static final int RESEND = 7;
+    private static final int INVALIDATE_ALL_ENTRIES = 8;
+    private static final int MESSAGE_BYTES = MAX_DATA_BYTES + PAGE_BYTES;
 
-    private final MountPoint place;
+    private final MountPoint mountPoint;
     private final int device;
     private final RequestHandler handler;
     private final ResponseBuffers memory = new ResponseBuffers(MESSAGE_BYTES);
-    private final ExecutorService waiting = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("mount-", 0).factory());
+    private final ExecutorService workers = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("mount-", 0).factory());
     /**
      * Sends invalidations, which the kernel blocks while a request on the same directory or page is outstanding. This
      * needs a platform thread: virtual threads share one carrier per CPU, and if all carriers blocked in system calls,
      * that request would never complete.
      */
-    private final ThreadPoolExecutor notices = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor notifier = new ThreadPoolExecutor(
             1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("mount-notices").daemon().factory());
     /** Threads blocked on file locks, by request ID. */
-    private final Map<Long, Thread> locking = new ConcurrentHashMap<>();
+    private final Map<Long, Thread> lockWaiters = new ConcurrentHashMap<>();
     private final List<Thread> receivers = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(RECEIVERS);
     private final AtomicBoolean isUnmounted = new AtomicBoolean();
-    private boolean canContinue;
+    private boolean canResume;
     private @Nullable Watchdog watchdog;
 
-    private KernelConnection(MountPoint place, int device, RequestHandler handler) {
-        this.place = place;
+    private KernelConnection(MountPoint mountPoint, int device, RequestHandler handler) {
+        this.mountPoint = mountPoint;
         this.device = device;
         this.handler = handler;
-        notices.allowCoreThreadTimeOut(true);
+        notifier.allowCoreThreadTimeOut(true);
     }
 
     /**
@@ -69,21 +69,21 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
      *
      * @throws IOException if it cannot be mounted; the message names the missing prerequisite
      */
-    public static KernelConnection open(MountPoint place, RequestHandler handler) throws IOException {
-        KernelConnection connection = new KernelConnection(place, place.mount(), handler);
+    public static KernelConnection open(MountPoint mountPoint, RequestHandler handler) throws IOException {
+        KernelConnection connection = new KernelConnection(mountPoint, mountPoint.mount(), handler);
         try {
-            Buffer buffer = connection.memory.take(MESSAGE_BYTES);
+            Buffer buffer = connection.memory.acquire(MESSAGE_BYTES);
             FuseRequest first = connection.receive(buffer);
             if (first == null || first.operation() != Operation.INIT) throw new IOException("the kernel's first request was not INIT");
-            Buffer out = connection.memory.take(0);
+            Buffer out = connection.memory.acquire(0);
             FuseResponse response = new FuseResponse(out.bytes);
             Handshake.respond(first, response);
-            connection.canContinue = Handshake.canContinue(first);
+            connection.canResume = Handshake.canResume(first);
             connection.send(out, response.complete(first.unique(), 0));
-            connection.memory.giveBack(out);
-            connection.memory.giveBack(buffer);
+            connection.memory.release(out);
+            connection.memory.release(buffer);
         } catch (IOException | RuntimeException failed) {
-            place.unmount();
+            mountPoint.unmount();
             throw failed;
         }
         connection.startReceivers();
@@ -94,11 +94,11 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
      * Takes over a mount whose process has died, using the inherited connection. The kernel resends unanswered requests
      * and looks up all names again.
      */
-    public static KernelConnection resume(MountPoint place, RequestHandler handler) {
-        KernelConnection connection = new KernelConnection(place, Watchdog.CONNECTION, handler);
-        connection.canContinue = true;
-        connection.notify(FORGET_ALL_NAMES, body -> { });
-        connection.notify(SEND_AGAIN, body -> { });
+    public static KernelConnection resume(MountPoint mountPoint, RequestHandler handler) {
+        KernelConnection connection = new KernelConnection(mountPoint, Watchdog.CONNECTION, handler);
+        connection.canResume = true;
+        connection.notify(INVALIDATE_ALL_ENTRIES, body -> { });
+        connection.notify(RESEND, body -> { });
         // Start only now; requests received before the resend notification would be delivered twice.
         connection.startReceivers();
         return connection;
@@ -111,8 +111,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     /** Arranges for another process to take over the mount if this one is killed. */
-    public void outlive(Restart restart) throws IOException {
-        watchdog = Watchdog.start(place.directory(), restart, canContinue ? device : -1);
+    public void startWatchdog(Restart restart) throws IOException {
+        watchdog = Watchdog.start(mountPoint.directory(), restart, canResume ? device : -1);
     }
 
     /** Waits until the directory is unmounted, by this or any other process. */
@@ -121,7 +121,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     private void serve() {
-        Buffer in = memory.take(MESSAGE_BYTES);
+        Buffer in = memory.acquire(MESSAGE_BYTES);
         try {
             for (FuseRequest request = receive(in); request != null; request = receive(in)) in = dispatch(request, in);
         } finally {
@@ -148,24 +148,24 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
      */
     private Buffer dispatch(FuseRequest request, Buffer in) {
         if (Operation.hasNoResponse(request.operation())) {
-            takeNotice(request);
+            handleOneWay(request);
             return in;
         }
         if (respond(request)) return in;
         // Hand off the buffer itself to avoid copying the written data.
         if (request.operation() == Operation.WRITE) {
-            waiting.execute(() -> {
+            workers.execute(() -> {
                 try {
                     respond(request);
                 } finally {
-                    memory.giveBack(in);
+                    memory.release(in);
                 }
             });
-            return memory.take(MESSAGE_BYTES);
+            return memory.acquire(MESSAGE_BYTES);
         }
-        FuseRequest kept = request.copy();
-        if (request.operation() == Operation.SETLKW) waiting.execute(() -> respondInterruptibly(kept));
-        else waiting.execute(() -> respond(kept));
+        FuseRequest copy = request.copy();
+        if (request.operation() == Operation.SETLKW) workers.execute(() -> respondInterruptibly(copy));
+        else workers.execute(() -> respond(copy));
         return in;
     }
 
@@ -174,17 +174,17 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
      * requests finish on their own.
      */
     private void respondInterruptibly(FuseRequest request) {
-        locking.put(request.unique(), Thread.currentThread());
+        lockWaiters.put(request.unique(), Thread.currentThread());
         try {
             respond(request);
         } finally {
-            locking.remove(request.unique());
+            lockWaiters.remove(request.unique());
         }
     }
 
-    private void takeNotice(FuseRequest request) {
+    private void handleOneWay(FuseRequest request) {
         if (request.operation() == Operation.INTERRUPT) {
-            Thread waiter = locking.get(request.longAt(0));
+            Thread waiter = lockWaiters.get(request.longAt(0));
             if (waiter != null) waiter.interrupt();
         }
         if (request.operation() == Operation.FORGET) handler.forget(request.node(), request.longAt(0));
@@ -199,13 +199,13 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
      * @return false if the request would block and this thread must not
      */
     private boolean respond(FuseRequest request) {
-        Buffer out = memory.take(mostBytes(request));
+        Buffer out = memory.acquire(maxResponseBytes(request));
         FuseResponse response = new FuseResponse(out.bytes, memory);
         try {
             int errno = 0;
             try {
                 handler.handle(request, response);
-            } catch (MustWaitException later) {
+            } catch (MustWaitException wouldBlock) {
                 return false;
             } catch (ErrnoException known) {
                 errno = known.errno();
@@ -217,11 +217,11 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             return true;
         } finally {
             response.release();
-            memory.giveBack(out);
+            memory.release(out);
         }
     }
 
-    private static int mostBytes(FuseRequest request) {
+    private static int maxResponseBytes(FuseRequest request) {
         return switch (request.operation()) {
             // Read data is sent from separate buffers.
             case Operation.READDIR, Operation.READDIRPLUS -> FuseResponse.HEADER_BYTES + request.intAt(16);
@@ -231,34 +231,34 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     @Override
-    public void forgetName(long directory, String name) {
+    public void invalidateEntry(long directory, String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
-        notify(FORGET_NAME, body -> body.putLong(directory).putInt(bytes.length).putInt(0).put(bytes).put(new byte[1]));
+        notify(INVALIDATE_ENTRY, body -> body.putLong(directory).putInt(bytes.length).putInt(0).put(bytes).put(new byte[1]));
     }
 
     @Override
-    public void forgetContent(long node) {
-        notify(FORGET_INODE, body -> body.putLong(node).putLong(0).putLong(0));
+    public void invalidateContent(long node) {
+        notify(INVALIDATE_INODE, body -> body.putLong(node).putLong(0).putLong(0));
     }
 
     @Override
-    public void forgetAttributes(long node) {
-        notify(FORGET_INODE, body -> body.putLong(node).putLong(-1).putLong(0));
+    public void invalidateAttributes(long node) {
+        notify(INVALIDATE_INODE, body -> body.putLong(node).putLong(-1).putLong(0));
     }
 
     /**
      * Sends a notification and waits until the kernel has processed it. See {@code enum fuse_notify_code}. The kernel
      * returns an error if it does not know the file, which is harmless.
      */
-    private void notify(int code, Consumer<FuseResponse> filled) {
-        Buffer out = memory.take(0);
+    private void notify(int code, Consumer<FuseResponse> bodyWriter) {
+        Buffer out = memory.acquire(0);
         try {
             FuseResponse message = new FuseResponse(out.bytes);
-            filled.accept(message);
-            int length = message.completeNotice(code);
-            CompletableFuture.runAsync(() -> send(out, length), notices).join();
+            bodyWriter.accept(message);
+            int length = message.completeNotification(code);
+            CompletableFuture.runAsync(() -> send(out, length), notifier).join();
         } finally {
-            memory.giveBack(out);
+            memory.release(out);
         }
     }
 
@@ -272,9 +272,9 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             send(out, length);
             return;
         }
-        out.setPlace(0, out.memory.address(), length);
-        for (int i = 0; i < parts.size(); i++) out.setPlace(i + 1, parts.get(i).address(), parts.get(i).byteSize());
-        SystemCalls.call(SystemCalls.WRITE_PLACES, out.state, device, out.places.address(), 1L + parts.size(), 0, 0);
+        out.setIovec(0, out.memory.address(), length);
+        for (int i = 0; i < parts.size(); i++) out.setIovec(i + 1, parts.get(i).address(), parts.get(i).byteSize());
+        SystemCalls.call(SystemCalls.WRITEV, out.state, device, out.iovecs.address(), 1L + parts.size(), 0, 0);
     }
 
     private void send(Buffer out, int length) {
@@ -286,9 +286,9 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     @Override
     public void close() throws IOException {
         if (isUnmounted.compareAndSet(false, true)) {
-            place.unmount();
+            mountPoint.unmount();
             if (watchdog != null) watchdog.close();
         }
-        waiting.close();
+        workers.close();
     }
 }

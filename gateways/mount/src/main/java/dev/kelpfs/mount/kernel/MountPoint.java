@@ -17,15 +17,15 @@ import java.util.Map;
  * @param allowsOthers whether users other than the caller can access the files
  */
 public record MountPoint(String directory, String source, String type, boolean allowsOthers, boolean isReadOnly) {
-    private static final long CLOSED_AT_EXEC = 0x80000;
-    private static final long OPEN_FLAGS = CLOSED_AT_EXEC | 2;
+    private static final long CLOEXEC = 0x80000;
+    private static final long OPEN_FLAGS = CLOEXEC | 2;
     private static final int NOT_CONNECTED = 107;
     private static final long READ_ONLY = 1;
     private static final long NO_SETUID = 2;
     private static final long NO_DEVICES = 4;
     private static final long DETACH = 2;
-    private static final long UNIX_STREAM_CLOSED_AT_EXEC = 0x80001;
-    private static final int HANDED_DOWN = 3;
+    private static final long STREAM_CLOEXEC = 0x80001;
+    private static final int INHERITED_FD = 3;
     private static final int HEADER_BYTES = 56;
 
     /** Mounts the directory and returns the connection's file descriptor. */
@@ -44,20 +44,20 @@ public record MountPoint(String directory, String source, String type, boolean a
         int device = SystemCalls.require("opening /dev/fuse (is the fuse kernel module loaded?)", SystemCalls.OPEN, state,
                 text(arena, "/dev/fuse"), OPEN_FLAGS, 0, 0, 0);
         String options = "fd=" + device + ",rootmode=40000,user_id=0,group_id=0,default_permissions,max_read="
-                + KernelConnection.MOST_DATA_BYTES + (allowsOthers ? ",allow_other" : "");
+                + KernelConnection.MAX_DATA_BYTES + (allowsOthers ? ",allow_other" : "");
         try {
             SystemCalls.require("mounting " + directory, SystemCalls.MOUNT, state, text(arena, source), text(arena, directory),
                     text(arena, "fuse." + type), NO_SETUID | NO_DEVICES | (isReadOnly ? READ_ONLY : 0), text(arena, options));
             return device;
-        } catch (IOException refused) {
+        } catch (IOException failed) {
             SystemCalls.call(SystemCalls.CLOSE, state, device, 0, 0, 0, 0);
-            throw refused;
+            throw failed;
         }
     }
 
     private int mountAsUser(Arena arena, MemorySegment state) throws IOException {
         MemorySegment sockets = arena.allocate(2L * Integer.BYTES);
-        SystemCalls.require("creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, UNIX_STREAM_CLOSED_AT_EXEC, 0, sockets.address(), 0);
+        SystemCalls.require("creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, STREAM_CLOEXEC, 0, sockets.address(), 0);
         int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
         int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
         try {
@@ -65,7 +65,7 @@ public record MountPoint(String directory, String source, String type, boolean a
             SystemCalls.call(SystemCalls.CLOSE, state, theirs, 0, 0, 0, 0);
             theirs = -1;
             int device = receive(arena, state, ours);
-            SystemCalls.call(SystemCalls.AWAIT_PROCESS, state, process, 0, 0, 0, 0);
+            SystemCalls.call(SystemCalls.WAITPID, state, process, 0, 0, 0, 0);
             if (device >= 0) return device;
             throw new IOException("fusermount3 failed to mount " + directory + "; see its output above. -allowOthers requires root, or user_allow_other in /etc/fuse.conf");
         } finally {
@@ -75,11 +75,11 @@ public record MountPoint(String directory, String source, String type, boolean a
     }
 
     private int startHelper(Arena arena, MemorySegment state, int socket) throws IOException {
-        String options = (isReadOnly ? "ro" : "rw") + ",nosuid,nodev,default_permissions,max_read=" + KernelConnection.MOST_DATA_BYTES
+        String options = (isReadOnly ? "ro" : "rw") + ",nosuid,nodev,default_permissions,max_read=" + KernelConnection.MAX_DATA_BYTES
                 + ",fsname=" + source.replace(",", "\\,") + ",subtype=" + type + (allowsOthers ? ",allow_other" : "");
         try {
             return ChildProcess.start(arena, state, List.of("fusermount3", "-o", options, "--", directory),
-                    List.of("_FUSE_COMMFD=" + HANDED_DOWN, "PATH=/usr/sbin:/usr/bin:/sbin:/bin"), Map.of(HANDED_DOWN, socket));
+                    List.of("_FUSE_COMMFD=" + INHERITED_FD, "PATH=/usr/sbin:/usr/bin:/sbin:/bin"), Map.of(INHERITED_FD, socket));
         } catch (IOException failed) {
             throw new IOException(
                     "cannot start fusermount3, which non-root users need to mount;" + " install the fuse3 package or mount as root", failed);
@@ -109,7 +109,7 @@ public record MountPoint(String directory, String source, String type, boolean a
     public boolean isDead() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);
-            int opened = (int) SystemCalls.call(SystemCalls.OPEN, state, text(arena, directory), CLOSED_AT_EXEC, 0, 0, 0);
+            int opened = (int) SystemCalls.call(SystemCalls.OPEN, state, text(arena, directory), CLOEXEC, 0, 0, 0);
             if (opened < 0) return SystemCalls.errno(state) == NOT_CONNECTED;
             SystemCalls.call(SystemCalls.CLOSE, state, opened, 0, 0, 0, 0);
             return false;

@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class ResponseBuffers {
     /** Maximum number of external parts in a response: the blocks that a maximum-size read touches, plus one. */
-    static final int MOST_PARTS = 4;
+    static final int MAX_PARTS = 4;
     private static final int SMALL_BYTES = 8 << 10;
-    private static final int LARGE_KEPT = 8;
+    private static final int MAX_POOLED_LARGE = 8;
 
     private final ConcurrentLinkedQueue<Buffer> small = new ConcurrentLinkedQueue<>();
-    private final Queue<Buffer> large = new ArrayBlockingQueue<>(LARGE_KEPT);
+    private final Queue<Buffer> large = new ArrayBlockingQueue<>(MAX_POOLED_LARGE);
     private final int largeBytes;
 
     ResponseBuffers(int largeBytes) {
@@ -31,29 +31,29 @@ final class ResponseBuffers {
         final ByteBuffer bytes;
         final MemorySegment state;
         /** The {@code iovec} array for a gathering write. */
-        final MemorySegment places;
+        final MemorySegment iovecs;
 
         Buffer(int size) {
             Arena arena = Arena.ofAuto();
             this.memory = arena.allocate(size, Long.BYTES);
             this.bytes = memory.asByteBuffer();
             this.state = SystemCalls.state(arena);
-            this.places = arena.allocate((1L + MOST_PARTS) * SystemCalls.PLACE_BYTES, Long.BYTES);
+            this.iovecs = arena.allocate((1L + MAX_PARTS) * SystemCalls.IOVEC_BYTES, Long.BYTES);
         }
 
-        void setPlace(int index, long address, long bytes) {
-            places.set(ValueLayout.JAVA_LONG, (long) index * SystemCalls.PLACE_BYTES, address);
-            places.set(ValueLayout.JAVA_LONG, (long) index * SystemCalls.PLACE_BYTES + Long.BYTES, bytes);
+        void setIovec(int index, long address, long bytes) {
+            iovecs.set(ValueLayout.JAVA_LONG, (long) index * SystemCalls.IOVEC_BYTES, address);
+            iovecs.set(ValueLayout.JAVA_LONG, (long) index * SystemCalls.IOVEC_BYTES + Long.BYTES, bytes);
         }
     }
 
-    Buffer take(int bytes) {
+    Buffer acquire(int bytes) {
         boolean isSmall = bytes <= SMALL_BYTES;
         Buffer free = (isSmall ? small : large).poll();
         return free != null ? free : new Buffer(isSmall ? SMALL_BYTES : largeBytes);
     }
 
-    void giveBack(Buffer buffer) {
+    void release(Buffer buffer) {
         (buffer.memory.byteSize() == SMALL_BYTES ? small : large).offer(buffer);
     }
 }

@@ -21,14 +21,14 @@ final class SystemCalls {
     private static final FunctionDescriptor SIX_WORDS = FunctionDescriptor.of(WORD, WORD, WORD, WORD, WORD, WORD, WORD);
     private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
     /** Size of one {@code struct iovec} (address and length) for {@link #WRITEV}. */
-    static final int PLACE_BYTES = 16;
+    static final int IOVEC_BYTES = 16;
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
     static final MethodHandle OPEN = link("open");
     static final MethodHandle CLOSE = link("close");
     static final MethodHandle READ = link("read");
     static final MethodHandle WRITE = link("write");
-    static final MethodHandle WRITE_PLACES = link("writev");
+    static final MethodHandle WRITEV = link("writev");
     static final MethodHandle MOUNT = link("mount");
     static final MethodHandle UNMOUNT = link("umount2");
     static final MethodHandle USER = link("geteuid");
@@ -38,17 +38,17 @@ final class SystemCalls {
     static final MethodHandle SPAWN_ACTIONS = link("posix_spawn_file_actions_init");
     static final MethodHandle SPAWN_DESCRIPTOR = link("posix_spawn_file_actions_adddup2");
     /** Available only in newer C libraries. */
-    static final Optional<MethodHandle> SPAWN_CLOSE_FROM = linkIfThere("posix_spawn_file_actions_addclosefrom_np");
-    static final MethodHandle AWAIT_PROCESS = link("waitpid");
+    static final Optional<MethodHandle> SPAWN_CLOSE_FROM = linkIfPresent("posix_spawn_file_actions_addclosefrom_np");
+    static final MethodHandle WAITPID = link("waitpid");
 
     private SystemCalls() {}
 
     private static MethodHandle link(String name) {
-        return linkIfThere(name).orElseThrow(() -> new IllegalStateException(name + " not found in the C library"));
+        return linkIfPresent(name).orElseThrow(() -> new IllegalStateException(name + " not found in the C library"));
     }
 
     @SuppressWarnings("restricted")
-    private static Optional<MethodHandle> linkIfThere(String name) {
+    private static Optional<MethodHandle> linkIfPresent(String name) {
         Linker linker = Linker.nativeLinker();
         return linker.defaultLookup().find(name)
                 .map(address -> linker.downcallHandle(address, SIX_WORDS, Linker.Option.captureCallState("errno")));
@@ -82,10 +82,10 @@ final class SystemCalls {
      *
      * @throws IOException on failure, describing the attempted operation
      */
-    static int require(String what, MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) throws IOException {
+    static int require(String operation, MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) throws IOException {
         int result = (int) call(function, state, a, b, c, d, e);
         if (result != -1) return result;
         int errno = errno(state);
-        throw new ErrnoException(errno, what + " failed with errno " + errno);
+        throw new ErrnoException(errno, operation + " failed with errno " + errno);
     }
 }

@@ -68,8 +68,8 @@ public final class Inode extends Link {
         return isComplete;
     }
 
-    public void setComplete(boolean isSo) {
-        isComplete = isSo;
+    public void setComplete(boolean complete) {
+        isComplete = complete;
     }
 
     public boolean isValidAt(long nanos) {

@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * megabytes.
  */
 public final class InodeTable {
-    private static final int FIRST_PLACES = 1 << 10;
+    private static final int INITIAL_CAPACITY = 1 << 10;
 
     private final Inode root;
-    private @Nullable Inode[] byId = new Inode[FIRST_PLACES];
-    private @Nullable Link[] byName = new Link[FIRST_PLACES];
+    private @Nullable Inode[] byId = new Inode[INITIAL_CAPACITY];
+    private @Nullable Link[] byName = new Link[INITIAL_CAPACITY];
     /** Hard-linked files, by inode number. */
     private final Map<Long, Inode> linked = new HashMap<>();
     /** The additional links of hard-linked files. */
-    private final Map<Inode, List<Link.Further>> further = new HashMap<>();
+    private final Map<Inode, List<Link.Extra>> extraLinks = new HashMap<>();
     /** Files whose name turned out to refer to a different file, by inode number. */
     private final Map<Long, Inode> displaced = new HashMap<>();
     private long lastId;
@@ -134,7 +134,7 @@ public final class InodeTable {
      * Returns the node for a name that is being sent to the kernel, and increments its lookup count. Displaces any
      * other file that had the name.
      */
-    public synchronized Inode look(Inode directory, String name, FileAttributes seen) {
+    public synchronized Inode lookup(Inode directory, String name, FileAttributes seen) {
         Inode node = place(directory, name, seen);
         node.lookups++;
         return node;
@@ -149,21 +149,21 @@ public final class InodeTable {
         if (known != null) displace(known);
         Inode other = seen.links() > 1 && !seen.isDirectory() ? linked.get(seen.inode()) : null;
         if (other != null) {
-            Link.Further another = new Link.Further(directory, name.getBytes(UTF_8), other);
-            further.computeIfAbsent(other, file -> new ArrayList<>()).add(another);
+            Link.Extra another = new Link.Extra(directory, name.getBytes(UTF_8), other);
+            extraLinks.computeIfAbsent(other, file -> new ArrayList<>()).add(another);
             attach(another);
             return other;
         }
-        Inode made = new Inode(++lastId, name.getBytes(UTF_8), seen);
-        made.parent = directory;
-        insert(made);
-        attach(made);
-        if (seen.links() > 1 && !seen.isDirectory()) linked.put(seen.inode(), made);
-        return made;
+        Inode created = new Inode(++lastId, name.getBytes(UTF_8), seen);
+        created.parent = directory;
+        insert(created);
+        attach(created);
+        if (seen.links() > 1 && !seen.isDirectory()) linked.put(seen.inode(), created);
+        return created;
     }
 
     /** Indexes a file by inode number because it is about to be hard-linked. */
-    public synchronized void willBeLinked(Inode file) {
+    public synchronized void markHardLinked(Inode file) {
         linked.put(file.attributes().inode(), file);
     }
 
@@ -208,18 +208,18 @@ public final class InodeTable {
     /** Applies a remote rename, keeping the file's node. */
     public synchronized void moveFile(Inode from, String name, Inode to, String newName, long inode) {
         Link found = has(to, newName, inode) ? link(to, newName) : null;
-        Inode left = displaced.remove(inode);
+        Inode displacedNode = displaced.remove(inode);
         if (has(from, name, inode)) {
             // The kernel already looked up the new name and got a second node. That node keeps its path but can no
             // longer be found by it.
             if (found != null && found.node() != requireNonNull(link(from, name)).node()) detachFromName(found);
             move(from, name, to, newName);
-        } else if (left != null && left.parent == null) {
+        } else if (displacedNode != null && displacedNode.parent == null) {
             if (found != null) detachFromName(found);
             else remove(to, newName);
-            left.parent = to;
-            left.rename(newName.getBytes(UTF_8));
-            attach(left);
+            displacedNode.parent = to;
+            displacedNode.rename(newName.getBytes(UTF_8));
+            attach(displacedNode);
         }
     }
 
@@ -258,7 +258,7 @@ public final class InodeTable {
     public synchronized Optional<String> path(Inode node) {
         Link link = node;
         if (link.parent == null && node != root) {
-            List<Link.Further> others = further.get(node);
+            List<Link.Extra> others = extraLinks.get(node);
             if (others == null) return Optional.empty();
             link = others.getFirst();
         }
@@ -272,12 +272,12 @@ public final class InodeTable {
     }
 
     /** Pins a node, even if the kernel forgets it, until a matching call to {@link #forget}. */
-    public synchronized void hold(Inode node) {
+    public synchronized void pin(Inode node) {
         node.lookups++;
     }
 
     /** Returns whether the kernel has forgotten all lookups of a node that was pinned once. */
-    public synchronized boolean isOnlyHeld(Inode node) {
+    public synchronized boolean isOnlyPinned(Inode node) {
         return node.lookups <= 1;
     }
 
@@ -291,7 +291,7 @@ public final class InodeTable {
 
     private void dropIfUnused(Inode node) {
         if (node.lookups > 0 || node.children > 0 || node == root) return;
-        for (Link.Further other : List.copyOf(further.getOrDefault(node, List.of()))) {
+        for (Link.Extra other : List.copyOf(extraLinks.getOrDefault(node, List.of()))) {
             requireNonNull(other.parent).setComplete(false);
             detach(other);
         }
@@ -312,9 +312,9 @@ public final class InodeTable {
     }
 
     private @Nullable Link link(Inode directory, String name) {
-        byte[] wanted = name.getBytes(UTF_8);
-        for (Link link = byName[place(directory, wanted, 0)]; link != null; link = link.nextByName) {
-            if (link.parent == directory && PackedNode.hasName(link.packed, wanted)) return link;
+        byte[] nameBytes = name.getBytes(UTF_8);
+        for (Link link = byName[place(directory, nameBytes, 0)]; link != null; link = link.nextByName) {
+            if (link.parent == directory && PackedNode.hasName(link.packed, nameBytes)) return link;
         }
         return null;
     }
@@ -333,8 +333,8 @@ public final class InodeTable {
         detachFromName(link);
         link.parent = null;
         if (link instanceof Inode node && node.attributes().isDirectory()) unrecorded.add(node);
-        if (link instanceof Link.Further other) {
-            further.computeIfPresent(other.node(), (file, others) -> others.remove(other) && others.isEmpty() ? null : others);
+        if (link instanceof Link.Extra other) {
+            extraLinks.computeIfPresent(other.node(), (file, others) -> others.remove(other) && others.isEmpty() ? null : others);
         }
         release(directory);
     }

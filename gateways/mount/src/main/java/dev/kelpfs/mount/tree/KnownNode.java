@@ -14,7 +14,7 @@ public record KnownNode(long id, long parent, String name, FileAttributes attrib
         return new KnownNode(id, 0, "", new FileAttributes(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false));
     }
 
-    public boolean isSamePlace(@Nullable KnownNode other) {
+    public boolean hasSameLocation(@Nullable KnownNode other) {
         return other != null && other.parent == parent && other.name.equals(name);
     }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A directory entry. A file's first link is embedded in its {@link Inode}. Access is guarded by the {@link InodeTable}.
  */
-abstract sealed class Link permits Inode, Link.Further {
+abstract sealed class Link permits Inode, Link.Extra {
     /** The parent directory, or null if this link has been removed. */
     @Nullable Inode parent;
     /** The next link in the same hash bucket. */
@@ -32,10 +32,10 @@ abstract sealed class Link permits Inode, Link.Further {
     }
 
     /** An additional hard link to a file. */
-    static final class Further extends Link {
+    static final class Extra extends Link {
         private final Inode node;
 
-        Further(Inode parent, byte[] name, Inode node) {
+        Extra(Inode parent, byte[] name, Inode node) {
             super(parent, PackedNode.of(name));
             this.node = node;
         }

@@ -28,9 +28,9 @@ import java.util.Map;
  */
 public final class NodeLog implements AutoCloseable {
     private static final int HEADER_BYTES = 40;
-    private static final int MOST_NAME_BYTES = 1 << 10;
+    private static final int MAX_NAME_BYTES = 1 << 10;
     /** Size at which the log is reset. If the process is then killed, the discarded nodes are looked up by path. */
-    private static final long MOST_BYTES = 256 << 20;
+    private static final long MAX_BYTES = 256 << 20;
 
     private final DiskFile file;
     private long end;
@@ -44,14 +44,14 @@ public final class NodeLog implements AutoCloseable {
         if (!disk.exists(path)) return List.of();
         ByteBuffer content;
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            content = ByteBuffer.allocate((int) Math.min(MOST_BYTES, file.size()));
+            content = ByteBuffer.allocate((int) Math.min(MAX_BYTES, file.size()));
             while (content.hasRemaining() && file.read(content, content.position()) > 0) { }
         }
         content.flip();
         Map<Long, KnownNode> known = new LinkedHashMap<>();
         while (content.remaining() >= HEADER_BYTES) {
             int length = content.getInt();
-            if (length < 0 || length > MOST_NAME_BYTES || length > content.remaining() - HEADER_BYTES + Integer.BYTES) break;
+            if (length < 0 || length > MAX_NAME_BYTES || length > content.remaining() - HEADER_BYTES + Integer.BYTES) break;
             long id = content.getLong();
             long parent = content.getLong();
             FileAttributes attributes = new FileAttributes(
@@ -81,7 +81,7 @@ public final class NodeLog implements AutoCloseable {
                     .putLong(attributes.inode()).putInt(attributes.mode()).putInt(attributes.uid()).putInt(attributes.gid()).array());
             records.writeBytes(name);
         }
-        if (end + records.size() > MOST_BYTES) {
+        if (end + records.size() > MAX_BYTES) {
             file.truncate(0);
             end = 0;
         }

@@ -19,7 +19,7 @@ import java.util.Arrays;
  * Stateless.
  */
 final class PackedNode {
-    private static final int MOST_BYTES_BEFORE_NAME = 100;
+    private static final int MAX_HEADER_BYTES = 100;
     private static final int BLOCK_BYTES = 512;
     private static final long UNSIGNED = 0xFFFF_FFFFL;
 
@@ -34,7 +34,7 @@ final class PackedNode {
     }
 
     static byte[] of(byte[] name, FileAttributes file, long stamp) {
-        ByteBuffer packed = ByteBuffer.allocate(MOST_BYTES_BEFORE_NAME + name.length);
+        ByteBuffer packed = ByteBuffer.allocate(MAX_HEADER_BYTES + name.length);
         packed.put((byte) 0).putLong(file.inode()).putLong(file.modifiedNs());
         put(packed, (file.mode() & UNSIGNED) << 1 | (file.isPlain() ? 1 : 0));
         put(packed, file.links() & UNSIGNED);

@@ -17,7 +17,7 @@ class DirtySegmentsTest {
 
     /** The removed and remaining segments together must match an array model of the file. */
     @Test
-    void randomWritesAndCutsAreLikeThoseOfAnArray() {
+    void randomWritesAndTruncatesMatchArrayModel() {
         SplittableRandom random = Seed.announced("DirtySegmentsTest").random();
         for (int round = 0; round < 300; round++) {
             byte[] expected = new byte[FILE];
@@ -26,7 +26,7 @@ class DirtySegmentsTest {
             for (int step = 0; step < 40; step++) {
                 int start = random.nextInt(FILE);
                 if (random.nextInt(10) == 0 && taken.isEmpty()) {
-                    segments.cut(start);
+                    segments.truncate(start);
                     Arrays.fill(expected, start, FILE, (byte) 0);
                     continue;
                 }
@@ -50,7 +50,7 @@ class DirtySegmentsTest {
     }
 
     @Test
-    void aProgramThatWritesOnFillsOneSegment() {
+    void sequentialWritesFillOneSegment() {
         DirtySegments segments = new DirtySegments(CHUNK);
         for (int i = 0; i < CHUNK / 8; i++) segments.write(i * 8L, ByteBuffer.allocate(8));
         assertThat(segments.takeFull()).singleElement().satisfies(full -> assertThat(full.length).isEqualTo(CHUNK));

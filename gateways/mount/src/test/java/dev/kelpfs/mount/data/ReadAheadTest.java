@@ -3,7 +3,7 @@ package dev.kelpfs.mount.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kelpfs.mount.kernel.ReadAnswer;
+import dev.kelpfs.mount.kernel.ReadResponse;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -26,7 +26,7 @@ class ReadAheadTest {
     private static final int READS = 20;
     private static final int CHUNKS = 12;
     private static final int CHUNK_BYTES = 3 << 19;
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_READ_BYTES = 1 << 20;
     /** Fewer blocks than the readers need. */
     private static final int BLOCKS = 6;
 
@@ -44,9 +44,9 @@ class ReadAheadTest {
         if (reads.incrementAndGet() % 50 == 0) throw new IOException("no server responds");
         for (long at = offset; to.hasRemaining(); at += Long.BYTES) {
             long now = at;
-            boolean isThere = (at - offset) % CHUNK_BYTES != 0
+            boolean isCovered = (at - offset) % CHUNK_BYTES != 0
                     || part.getChunksList().stream().anyMatch(each -> each.getOffset() <= now && now < each.getOffset() + each.getSize());
-            to.putLong(isThere ? word(part.getName(), at) : -1);
+            to.putLong(isCovered ? word(part.getName(), at) : -1);
         }
     }
 
@@ -55,9 +55,9 @@ class ReadAheadTest {
      * replaced, truncated or closed.
      */
     @Test
-    void noReaderSeesABlockThatIsUsedAgain() throws Exception {
+    void readersNeverSeeRecycledBlock() throws Exception {
         SplittableRandom random = Seed.announced("ReadAheadTest").random();
-        BlockMemory memory = new BlockMemory(BLOCKS);
+        BlockPool memory = new BlockPool(BLOCKS);
         AtomicInteger fetched = new AtomicInteger();
         AtomicInteger failures = new AtomicInteger();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -65,16 +65,16 @@ class ReadAheadTest {
             AtomicReference<Entry> file = new AtomicReference<>(version(0, CHUNKS));
             List<Future<?>> readers = new ArrayList<>();
             for (int i = 0; i < READERS; i++) {
-                SplittableRandom own = random.split();
+                SplittableRandom threadRandom = random.split();
                 readers.add(threads.submit(() -> {
                     long next = 0;
                     for (int read = 0; read < READS; read++) {
                         Entry now = file.get();
                         long size = (long) now.getChunksCount() * CHUNK_BYTES;
-                        if (own.nextInt(10) == 0 || next >= size) next = own.nextLong(size / Long.BYTES) * Long.BYTES;
-                        int count = (int) Math.min(size - next, (1 + own.nextInt(MOST_BYTES / Long.BYTES)) * (long) Long.BYTES);
-                        if (own.nextInt(40) == 0) file.set(version(Integer.parseInt(now.getName()) + 1, 1 + own.nextInt(CHUNKS)));
-                        if (own.nextInt(40) == 0) reads.clear();
+                        if (threadRandom.nextInt(10) == 0 || next >= size) next = threadRandom.nextLong(size / Long.BYTES) * Long.BYTES;
+                        int count = (int) Math.min(size - next, (1 + threadRandom.nextInt(MAX_READ_BYTES / Long.BYTES)) * (long) Long.BYTES);
+                        if (threadRandom.nextInt(40) == 0) file.set(version(Integer.parseInt(now.getName()) + 1, 1 + threadRandom.nextInt(CHUNKS)));
+                        if (threadRandom.nextInt(40) == 0) reads.clear();
                         try (Sent sent = new Sent()) {
                             reads.read(now, size, next, count, sent);
                             sent.check(now.getName(), next, count);
@@ -100,11 +100,11 @@ class ReadAheadTest {
      * reader.
      */
     @Test
-    void anAnswerThatIsFullReleasesABlockOnce() {
-        BlockMemory memory = new BlockMemory(BLOCKS);
+    void fullResponseReleasesBlockOnce() {
+        BlockPool memory = new BlockPool(BLOCKS);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ReadAhead reads = new ReadAhead((part, offset, to) -> to.position(to.limit()), threads, memory);
-            ReadAnswer full = new ReadAnswer() {
+            ReadResponse full = new ReadResponse() {
                 @Override
                 public ByteBuffer reserve(int count) {
                     throw new UnsupportedOperationException();
@@ -125,7 +125,7 @@ class ReadAheadTest {
         assertThat(memory.used()).isZero();
     }
 
-    private static final class Sent implements ReadAnswer, AutoCloseable {
+    private static final class Sent implements ReadResponse, AutoCloseable {
         private final List<MemorySegment> parts = new ArrayList<>();
         private final List<Runnable> releases = new ArrayList<>();
 

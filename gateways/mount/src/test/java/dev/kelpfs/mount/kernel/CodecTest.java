@@ -26,16 +26,16 @@ class CodecTest {
     }
 
     @Test
-    void aRequestNamesTheCallerAndTheFile() throws Exception {
-        FuseRequest look = request("6b61666665c3a900" + "78");
-        assertThat(look.operation()).isEqualTo(Operation.LOOKUP);
-        assertThat(look.unique()).isEqualTo(7);
-        assertThat(look.node()).isEqualTo(2);
-        assertThat(look.uid()).isEqualTo(1000);
-        assertThat(look.gid()).isEqualTo(100);
-        assertThat(look.pid()).isEqualTo(1337);
-        assertThat(look.textAt(0)).isEqualTo("kaffe\u00e9");
-        assertThat(look.endOfText(0)).isEqualTo(8);
+    void decodesCallerAndFile() throws Exception {
+        FuseRequest lookup = request("6b61666665c3a900" + "78");
+        assertThat(lookup.operation()).isEqualTo(Operation.LOOKUP);
+        assertThat(lookup.unique()).isEqualTo(7);
+        assertThat(lookup.node()).isEqualTo(2);
+        assertThat(lookup.uid()).isEqualTo(1000);
+        assertThat(lookup.gid()).isEqualTo(100);
+        assertThat(lookup.pid()).isEqualTo(1337);
+        assertThat(lookup.textAt(0)).isEqualTo("kaffe\u00e9");
+        assertThat(lookup.endOfText(0)).isEqualTo(8);
     }
 
     /**
@@ -43,38 +43,38 @@ class CodecTest {
      * before the open is rejected.
      */
     @Test
-    void theKernelCutsFilesAfterItHasOpenedThem() {
+    void doesNotEnableAtomicTruncate() {
         ByteBuffer message = ByteBuffer.allocate(128);
         FuseRequest first = request("07000000" + "2d000000" + "00000200" + "ffffffff" + "80000000");
         Handshake.respond(first, new FuseResponse(message));
         assertThat(hex(message, 16, 24)).isEqualTo("0700000026000000");
         assertThat(message.getInt(28) & 1 << 3).isZero();
-        assertThat(Handshake.canContinue(first)).isTrue();
+        assertThat(Handshake.canResume(first)).isTrue();
     }
 
     @Test
-    void aNameThatIsNotUtf8IsRefused() {
+    void rejectsNonUtf8Name() {
         assertThatThrownBy(() -> request("7aff00").textAt(0))
-                .isInstanceOfSatisfying(ErrnoException.class, refused -> assertThat(refused.errno()).isEqualTo(84));
+                .isInstanceOfSatisfying(ErrnoException.class, rejected -> assertThat(rejected.errno()).isEqualTo(84));
     }
 
     @Test
-    void onlyTheAttributesThatAreNamedChange() {
+    void decodesOnlyRequestedAttributes() {
         // Set the mode, the size and the modification time (to now).
-        String which = "09010000" + "00000000" + "0000000000000000" + "0a00000000000000" + "00".repeat(8);
+        String valid = "09010000" + "00000000" + "0000000000000000" + "0a00000000000000" + "00".repeat(8);
         String times = "00".repeat(24) + "00".repeat(12);
         String owner = "00000000" + "01000000" + "02000000" + "00000000";
-        SetAttributes wanted = SetAttributes.of(request(which + times + "ed890000" + owner), 77);
-        assertThat(wanted.mode()).hasValue(04755);
-        assertThat(wanted.size()).hasValue(10);
-        assertThat(wanted.modifiedNs()).hasValue(77);
-        assertThat(wanted.uid()).isEmpty();
-        assertThat(wanted.accessedNs()).isEmpty();
-        assertThat(wanted.losesPrivileges()).isFalse();
+        SetAttributes update = SetAttributes.of(request(valid + times + "ed890000" + owner), 77);
+        assertThat(update.mode()).hasValue(04755);
+        assertThat(update.size()).hasValue(10);
+        assertThat(update.modifiedNs()).hasValue(77);
+        assertThat(update.uid()).isEmpty();
+        assertThat(update.accessedNs()).isEmpty();
+        assertThat(update.losesPrivileges()).isFalse();
     }
 
     @Test
-    void anEntryHas128Bytes() {
+    void entryIs128Bytes() {
         ByteBuffer message = ByteBuffer.allocate(200);
         int length = new FuseResponse(message).putEntry(3, FILE, 1_500_000_000L, 1_500_000_000L).complete(7, 0);
         assertThat(length).isEqualTo(144);
@@ -87,14 +87,14 @@ class CodecTest {
     }
 
     @Test
-    void aFailureHasNoBody() {
+    void errorHasNoBody() {
         ByteBuffer message = ByteBuffer.allocate(200);
         assertThat(new FuseResponse(message).putLong(5).complete(9, Errno.ENOENT)).isEqualTo(16);
         assertThat(hex(message, 0, 16)).isEqualTo("10000000" + "feffffff" + "0900000000000000");
     }
 
     @Test
-    void namesOfADirectoryArePaddedAndEndWhereTheRoomEnds() {
+    void padsDirentsAndStopsWhenFull() {
         ByteBuffer message = ByteBuffer.allocate(200);
         FuseResponse response = new FuseResponse(message);
         assertThat(response.putName(new byte[] {'a', 'b'}, 3, FILE, 40, false, 0, 0, 0)).isTrue();
@@ -106,7 +106,7 @@ class CodecTest {
 
     /** The kernel receives the header and all parts as one message. */
     @Test
-    void bytesOfOthersCountForTheMessageAndAreReleasedOnce() {
+    void externalBuffersCountTowardLengthAndAreReleasedOnce() {
         ByteBuffer message = ByteBuffer.allocate(24);
         int[] released = {0};
         FuseResponse response = new FuseResponse(message, new ResponseBuffers(1 << 20));

@@ -15,15 +15,15 @@ class InodeTableTest {
         return new FileAttributes(inode, mode, links, 0, 0, 0, 0, 0, 0, 0, 0, true);
     }
 
-    private Inode look(Inode directory, String name, long inode, int mode) {
-        return nodes.look(directory, name, attributes(inode, mode, mode == FILE ? 1 : 2));
+    private Inode lookup(Inode directory, String name, long inode, int mode) {
+        return nodes.lookup(directory, name, attributes(inode, mode, mode == FILE ? 1 : 2));
     }
 
     @Test
-    void aPathFollowsTheRenamesAboveIt() {
-        Inode one = look(nodes.root(), "one", 2, DIRECTORY);
-        Inode two = look(nodes.root(), "two", 3, DIRECTORY);
-        Inode file = look(one, "file", 4, FILE);
+    void pathFollowsAncestorRenames() {
+        Inode one = lookup(nodes.root(), "one", 2, DIRECTORY);
+        Inode two = lookup(nodes.root(), "two", 3, DIRECTORY);
+        Inode file = lookup(one, "file", 4, FILE);
         assertThat(nodes.path(file)).hasValue("/top/one/file");
         nodes.move(nodes.root(), "one", two, "moved");
         assertThat(nodes.path(file)).hasValue("/top/two/moved/file");
@@ -35,10 +35,10 @@ class InodeTableTest {
     }
 
     @Test
-    void aFileWithTwoNamesIsOneNode() {
-        Inode first = look(nodes.root(), "first", 5, FILE);
-        nodes.willBeLinked(first);
-        Inode second = nodes.look(nodes.root(), "second", attributes(5, FILE, 2));
+    void hardLinksShareNode() {
+        Inode first = lookup(nodes.root(), "first", 5, FILE);
+        nodes.markHardLinked(first);
+        Inode second = nodes.lookup(nodes.root(), "second", attributes(5, FILE, 2));
         assertThat(second).isSameAs(first);
         nodes.remove(nodes.root(), "first");
         assertThat(nodes.path(first)).hasValue("/top/second");
@@ -47,19 +47,19 @@ class InodeTableTest {
     }
 
     @Test
-    void anotherFileOfTheSameNameIsAnotherNode() {
-        Inode old = look(nodes.root(), "name", 6, FILE);
-        Inode replacing = look(nodes.root(), "name", 7, FILE);
+    void replacedFileGetsNewNode() {
+        Inode old = lookup(nodes.root(), "name", 6, FILE);
+        Inode replacing = lookup(nodes.root(), "name", 7, FILE);
         assertThat(replacing).isNotSameAs(old);
         assertThat(nodes.path(old)).isEmpty();
         assertThat(nodes.path(replacing)).hasValue("/top/name");
     }
 
     @Test
-    void whatTheKernelForgetsIsGone() {
-        Inode directory = look(nodes.root(), "directory", 8, DIRECTORY);
-        for (int i = 0; i < 5000; i++) look(directory, "file" + i, 100 + i, FILE);
-        Inode last = look(directory, "file4999", 5099, FILE);
+    void dropsForgottenNodes() {
+        Inode directory = lookup(nodes.root(), "directory", 8, DIRECTORY);
+        for (int i = 0; i < 5000; i++) lookup(directory, "file" + i, 100 + i, FILE);
+        Inode last = lookup(directory, "file4999", 5099, FILE);
         assertThat(nodes.size()).isEqualTo(5002);
         nodes.forget(directory.id(), 1);
         assertThat(nodes.path(last)).as("a directory is retained while it has known children").hasValue("/top/directory/file4999");
@@ -72,15 +72,15 @@ class InodeTableTest {
 
     /** A process that has the file open keeps writing to it. */
     @Test
-    void aFileThatOthersMoveKeepsItsNodeInWhateverOrderThatIsHeardOf() {
-        Inode open = look(nodes.root(), "a", 1, FILE);
-        Inode found = look(nodes.root(), "b", 1, FILE);
+    void remoteRenameKeepsNodeRegardlessOfEventOrder() {
+        Inode open = lookup(nodes.root(), "a", 1, FILE);
+        Inode found = lookup(nodes.root(), "b", 1, FILE);
         nodes.moveFile(nodes.root(), "a", nodes.root(), "b", 1);
         assertThat(nodes.path(open)).contains("/top/b");
         assertThat(nodes.path(found)).contains("/top/b");
         assertThat(nodes.find(nodes.root(), "b")).contains(open);
 
-        Inode newer = look(nodes.root(), "b", 2, FILE);
+        Inode newer = lookup(nodes.root(), "b", 2, FILE);
         assertThat(nodes.path(open)).as("its name now refers to another file").isEmpty();
         nodes.moveFile(nodes.root(), "b", nodes.root(), "c", 1);
         assertThat(nodes.path(open)).contains("/top/c");

@@ -20,7 +20,7 @@ class NodeLogTest {
     }
 
     @Test
-    void aNodeIsGoneFromTheLogAlsoOnAFullDisk() throws Exception {
+    void removesNodeEvenOnFullDisk() throws Exception {
         MemoryDisk disk = new MemoryDisk(InstantSource.fixed(Instant.EPOCH), 100);
         try (NodeLog log = NodeLog.create(disk, FILE)) {
             log.add(List.of(node(2, "first"), node(3, "second")));

@@ -40,12 +40,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLogs.class);
-    private static final int MOST_CHARACTERS = 16 << 20;
-    private static final int MOST_OF_OBJECT = 4 << 20;
-    private static final long LEAST_NANOS = Duration.ofSeconds(3).toNanos();
-    private static final long MOST_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final int MAX_BUFFERED_CHARS = 16 << 20;
+    private static final int MAX_OBJECT_CHARS = 4 << 20;
+    private static final long MIN_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long MAX_DELAY_NANOS = Duration.ofMinutes(5).toNanos();
     /** Records are buffered for the time their bucket has been in use, divided by this value. */
-    private static final int PART = 10;
+    private static final int DELAY_DIVISOR = 10;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final LogDelivery delivery;
@@ -60,9 +60,9 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private final Map<LogSource, Batch> batches = new HashMap<>();
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-access-logs").unstarted(this::run);
     @GuardedBy("lock")
-    private long characters;
+    private long bufferedChars;
     @GuardedBy("lock")
-    private long lost;
+    private long dropped;
     @GuardedBy("lock")
     private boolean isClosed;
 
@@ -130,19 +130,19 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         long now = ticker.nanos();
         lock.lock();
         try {
-            if (characters + lines.length() > MOST_CHARACTERS) {
-                lost++;
+            if (bufferedChars + lines.length() > MAX_BUFFERED_CHARS) {
+                dropped++;
                 return;
             }
             boolean isNew = !batches.containsKey(source);
             Batch batch = batches.computeIfAbsent(source, unknown -> new Batch());
-            if (isNew || now - batch.latest > MOST_NANOS) batch.inUseSince = now;
+            if (isNew || now - batch.latest > MAX_DELAY_NANOS) batch.inUseSince = now;
             batch.latest = now;
             boolean isFirst = batch.lines.isEmpty();
-            if (isFirst) batch.due = now + Math.clamp((now - batch.inUseSince) / PART, LEAST_NANOS, MOST_NANOS);
+            if (isFirst) batch.due = now + Math.clamp((now - batch.inUseSince) / DELAY_DIVISOR, MIN_DELAY_NANOS, MAX_DELAY_NANOS);
             batch.lines.append(lines);
-            characters += lines.length();
-            boolean isFull = batch.lines.length() >= MOST_OF_OBJECT;
+            bufferedChars += lines.length();
+            boolean isFull = batch.lines.length() >= MAX_OBJECT_CHARS;
             if (isFull) batch.due = now;
             if (isFirst || isFull) changed.signal();
         } finally {
@@ -164,7 +164,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         try {
             while (true) {
                 long now = ticker.nanos();
-                batches.values().removeIf(batch -> batch.lines.isEmpty() && now - batch.latest > MOST_NANOS);
+                batches.values().removeIf(batch -> batch.lines.isEmpty() && now - batch.latest > MAX_DELAY_NANOS);
                 Optional<Map.Entry<LogSource, Batch>> first = batches.entrySet().stream()
                         .filter(each -> !each.getValue().lines.isEmpty())
                         .min(Comparator.comparingLong(each -> each.getValue().due - now));
@@ -188,9 +188,9 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         String lines = batch.lines.toString();
         batch.lines.setLength(0);
         batch.lines.trimToSize();
-        characters -= lines.length();
-        if (lost > 0) LOG.error("dropped {} requests from access logs because the buffer was full", lost);
-        lost = 0;
+        bufferedChars -= lines.length();
+        if (dropped > 0) LOG.error("dropped {} requests from access logs because the buffer was full", dropped);
+        dropped = 0;
         return lines;
     }
 

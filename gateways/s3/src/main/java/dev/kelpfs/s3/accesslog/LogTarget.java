@@ -16,7 +16,7 @@ import java.util.Set;
  * @param prefix the key prefix of the log objects
  * @param keyFormat the format of the rest of the key
  */
-record LogTarget(String bucket, String prefix, Names names) {
+record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
     /** The document's root element. */
     static final String ROOT = "BucketLoggingStatus";
     /** The single AWS account ID used for all identities. */
@@ -29,9 +29,9 @@ record LogTarget(String bucket, String prefix, Names names) {
     private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss-").withZone(ZoneOffset.UTC);
 
     /** The format of a log object's key after the prefix. */
-    enum Names {
+    enum KeyFormat {
         /** No format was specified; behaves like {@link #SIMPLE}. */
-        USUAL,
+        DEFAULT,
         /** The time at which the object was written. */
         SIMPLE,
         /** Partitioned by account, region, bucket and the date of the requests. */
@@ -60,17 +60,17 @@ record LogTarget(String bucket, String prefix, Names names) {
         if (bucket.isEmpty() || log.child("TargetPrefix").isEmpty()) {
             throw S3Error.MALFORMED_XML.failure("LoggingEnabled requires a TargetBucket and a TargetPrefix");
         }
-        return Optional.of(new LogTarget(bucket, log.child("TargetPrefix").get().exactText(), names(log.child(FORMAT))));
+        return Optional.of(new LogTarget(bucket, log.child("TargetPrefix").get().exactText(), keyFormat(log.child(FORMAT))));
     }
 
-    private static Names names(Optional<XmlElement> format) {
-        if (format.isEmpty()) return Names.USUAL;
+    private static KeyFormat keyFormat(Optional<XmlElement> format) {
+        if (format.isEmpty()) return KeyFormat.DEFAULT;
         if (format.get().children().size() != 1) throw S3Error.MALFORMED_XML.failure(FORMAT + " must contain either SimplePrefix or PartitionedPrefix");
         XmlElement kind = format.get().children().getFirst();
         return switch (kind.name() + "/" + kind.text("PartitionDateSource")) {
-            case "SimplePrefix/" -> Names.SIMPLE;
-            case "PartitionedPrefix/EventTime" -> Names.BY_EVENT;
-            case "PartitionedPrefix/DeliveryTime", "PartitionedPrefix/" -> Names.BY_DELIVERY;
+            case "SimplePrefix/" -> KeyFormat.SIMPLE;
+            case "PartitionedPrefix/EventTime" -> KeyFormat.BY_EVENT;
+            case "PartitionedPrefix/DeliveryTime", "PartitionedPrefix/" -> KeyFormat.BY_DELIVERY;
             default -> throw S3Error.MALFORMED_XML.failure("PartitionDateSource must be EventTime or DeliveryTime");
         };
     }
@@ -78,9 +78,9 @@ record LogTarget(String bucket, String prefix, Names names) {
     /** Serializes this target as an XML document. */
     String document() {
         XmlWriter xml = XmlWriter.document(ROOT).open("LoggingEnabled").text("TargetBucket", bucket).text("TargetPrefix", prefix);
-        if (names != Names.USUAL) xml.open(FORMAT);
-        switch (names) {
-            case USUAL -> { }
+        if (keyFormat != KeyFormat.DEFAULT) xml.open(FORMAT);
+        switch (keyFormat) {
+            case DEFAULT -> { }
             case SIMPLE -> xml.text("SimplePrefix", "");
             case BY_EVENT -> xml.open("PartitionedPrefix").text("PartitionDateSource", "EventTime");
             case BY_DELIVERY -> xml.open("PartitionedPrefix").text("PartitionDateSource", "DeliveryTime");
@@ -98,8 +98,8 @@ record LogTarget(String bucket, String prefix, Names names) {
     String key(LogSource source, Instant now, String unique) {
         Instant day = source.day().atStartOfDay().toInstant(ZoneOffset.UTC);
         String folders = ACCOUNT + "/" + source.region() + "/" + source.bucket() + "/";
-        return prefix + switch (names) {
-            case USUAL, SIMPLE -> SECOND.format(now);
+        return prefix + switch (keyFormat) {
+            case DEFAULT, SIMPLE -> SECOND.format(now);
             case BY_EVENT -> folders + FOLDERS.format(day) + DAY.format(day);
             case BY_DELIVERY -> folders + FOLDERS.format(now) + SECOND.format(now);
         } + unique;

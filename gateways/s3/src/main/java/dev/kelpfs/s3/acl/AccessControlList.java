@@ -35,7 +35,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         ListValue.Builder list = ListValue.newBuilder();
         try {
             JsonFormat.parser().merge(attribute.toStringUtf8(), list);
-        } catch (InvalidProtocolBufferException otherText) {
+        } catch (InvalidProtocolBufferException malformed) {
             return new AccessControlList(owner, List.of());
         }
         List<AclGrant> grants = new ArrayList<>();
@@ -93,8 +93,8 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
      *
      * @param isAnonymous whether the request is unsigned
      */
-    public boolean allows(AclPermission asked, Account caller, boolean isAnonymous) {
+    public boolean allows(AclPermission requested, Account caller, boolean isAnonymous) {
         return grants.stream().anyMatch(grant ->
-                !grant.grantee().equals(owner) && grant.permission().includes(asked) && grant.isFor(caller, isAnonymous));
+                !grant.grantee().equals(owner) && grant.permission().includes(requested) && grant.appliesTo(caller, isAnonymous));
     }
 }

@@ -26,7 +26,7 @@ public record AclGrant(String grantee, AclPermission permission) {
      *
      * @param isAnonymous whether the request is unsigned
      */
-    boolean isFor(Account caller, boolean isAnonymous) {
+    boolean appliesTo(Account caller, boolean isAnonymous) {
         if (grantee.equals(ALL_USERS)) return true;
         return !isAnonymous && (grantee.equals(AUTHENTICATED_USERS) || grantee.equals(caller.id()));
     }

@@ -8,7 +8,7 @@ public enum AclPermission {
     READ_ACP,
     WRITE_ACP;
 
-    boolean includes(AclPermission asked) {
-        return this == asked || this == FULL_CONTROL;
+    boolean includes(AclPermission requested) {
+        return this == requested || this == FULL_CONTROL;
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** Parses ACLs from requests and serializes them for responses. Grantees must be accounts of known identities. */
 public final class AclRequests {
     private static final int MAX_GRANTS = 100;
-    private static final String INSTANCE = "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"%s\"";
+    private static final String XSI_TYPE = "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"%s\"";
     private static final Map<String, AclPermission> HEADERS = headers();
 
     private final Supplier<Identities> identities;
@@ -91,14 +91,14 @@ public final class AclRequests {
         int equals = text.indexOf('=');
         String value = text.substring(equals + 1).replace("\"", "").strip();
         return switch (equals < 0 ? "" : text.substring(0, equals).strip()) {
-            case "id" -> known(value);
+            case "id" -> requireAccount(value);
             case "uri" -> group(value);
             case "emailAddress" -> ofEmail(value);
             default -> throw S3Error.INVALID_ARGUMENT.failure("a grantee must be id=..., uri=... or emailAddress=..., got " + text);
         };
     }
 
-    private String known(String id) {
+    private String requireAccount(String id) {
         if (identities.get().account(id).isPresent()) return id;
         throw S3Error.INVALID_ARGUMENT.failure("Invalid id: unknown account " + id);
     }
@@ -127,7 +127,7 @@ public final class AclRequests {
         for (XmlElement grant : list.children("Grant")) {
             XmlElement grantee = grant.child("Grantee").orElseThrow(S3Error.MALFORMED_XML::failure);
             String name = grantee.child("URI").isPresent() ? group(grantee.text("URI"))
-                    : grantee.child("EmailAddress").isPresent() ? ofEmail(grantee.text("EmailAddress")) : known(grantee.text("ID"));
+                    : grantee.child("EmailAddress").isPresent() ? ofEmail(grantee.text("EmailAddress")) : requireAccount(grantee.text("ID"));
             AclPermission permission = Arrays.stream(AclPermission.values())
                     .filter(each -> each.name().equals(grant.text("Permission"))).findFirst().orElseThrow(S3Error.MALFORMED_XML::failure);
             grants.add(new AclGrant(name, permission));
@@ -143,9 +143,9 @@ public final class AclRequests {
         for (AclGrant grant : list.grants()) {
             xml.open("Grant");
             if (grant.isGroup()) {
-                xml.open("Grantee", INSTANCE.formatted("Group")).text("URI", grant.grantee()).close();
+                xml.open("Grantee", XSI_TYPE.formatted("Group")).text("URI", grant.grantee()).close();
             } else {
-                xml.open("Grantee", INSTANCE.formatted("CanonicalUser"))
+                xml.open("Grantee", XSI_TYPE.formatted("CanonicalUser"))
                         .text("ID", grant.grantee()).text("DisplayName", displayName(grant.grantee())).close();
             }
             xml.text("Permission", grant.permission().name()).close();

@@ -28,9 +28,9 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidBucketAclWithObjectOwnership if the ACL would no longer have
      *     any effect
      */
-    public static void requireOwnership(ObjectOwnership wanted, AccessControlList list) {
-        boolean isOwnersAlone = list.grants().equals(AccessControlList.ofOwner(list.owner()).grants());
-        if (wanted == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnersAlone) throw S3Error.INVALID_ACL_WITH_OWNERSHIP.failure();
+    public static void requireOwnership(ObjectOwnership requested, AccessControlList list) {
+        boolean isOwnerOnly = list.grants().equals(AccessControlList.ofOwner(list.owner()).grants());
+        if (requested == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly) throw S3Error.INVALID_ACL_WITH_OWNERSHIP.failure();
     }
 
     /**
@@ -48,8 +48,8 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessControlListNotSupported or AccessDenied
      */
     public AccessControlList require(AccessControlList list) {
-        boolean isOwnersAlone = list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
-        if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnersAlone) throw S3Error.ACL_NOT_SUPPORTED.failure();
+        boolean isOwnerOnly = list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
+        if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly) throw S3Error.ACL_NOT_SUPPORTED.failure();
         if (block.has(Part.BLOCK_PUBLIC_ACLS) && list.isPublic()) {
             throw S3Error.ACCESS_DENIED.failure("the bucket blocks public ACLs");
         }

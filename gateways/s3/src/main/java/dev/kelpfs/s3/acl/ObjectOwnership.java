@@ -59,7 +59,7 @@ public enum ObjectOwnership {
      * @param canned the value of the {@code x-amz-acl} header; empty if absent
      */
     String ownerOf(String uploader, String bucketOwner, String canned) {
-        boolean isBucketOwners = this == BUCKET_OWNER_ENFORCED || (this == BUCKET_OWNER_PREFERRED && canned.equals(FOR_BUCKET_OWNER));
-        return isBucketOwners && !bucketOwner.isEmpty() ? bucketOwner : uploader;
+        boolean belongsToBucketOwner = this == BUCKET_OWNER_ENFORCED || (this == BUCKET_OWNER_PREFERRED && canned.equals(FOR_BUCKET_OWNER));
+        return belongsToBucketOwner && !bucketOwner.isEmpty() ? bucketOwner : uploader;
     }
 }

@@ -33,7 +33,7 @@ final class AwsChunkedStream extends InputStream {
     private final byte[] buffer = new byte[MAX_LINE_BYTES];
     private int from;
     private int to;
-    private long leftInChunk;
+    private long remainingInChunk;
     private String signature = "";
     private boolean inChunk;
     private boolean ended;
@@ -58,21 +58,21 @@ final class AwsChunkedStream extends InputStream {
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
         if (length == 0) return 0;
-        while (!ended && leftInChunk == 0) nextChunk();
+        while (!ended && remainingInChunk == 0) nextChunk();
         if (ended) return -1;
-        int wanted = (int) Math.min(length, leftInChunk);
-        int got;
+        int toRead = (int) Math.min(length, remainingInChunk);
+        int count;
         if (from < to) {
-            got = Math.min(wanted, to - from);
-            System.arraycopy(buffer, from, target, offset, got);
-            from += got;
+            count = Math.min(toRead, to - from);
+            System.arraycopy(buffer, from, target, offset, count);
+            from += count;
         } else {
-            got = body.read(target, offset, wanted);
-            if (got < 0) throw incompleteBody();
+            count = body.read(target, offset, toRead);
+            if (count < 0) throw incompleteBody();
         }
-        leftInChunk -= got;
-        if (signatures != null) signatures.update(target, offset, got);
-        return got;
+        remainingInChunk -= count;
+        if (signatures != null) signatures.update(target, offset, count);
+        return count;
     }
 
     private void nextChunk() throws IOException {
@@ -83,16 +83,16 @@ final class AwsChunkedStream extends InputStream {
         inChunk = true;
         String head = line();
         int semicolon = head.indexOf(';');
-        leftInChunk = length(semicolon < 0 ? head : head.substring(0, semicolon));
+        remainingInChunk = length(semicolon < 0 ? head : head.substring(0, semicolon));
         signature = semicolon >= 0 && head.startsWith(SIGNATURE, semicolon + 1) ? head.substring(semicolon + 1 + SIGNATURE.length()) : "";
-        if (leftInChunk == 0) end();
+        if (remainingInChunk == 0) end();
     }
 
     private void end() throws IOException {
         if (signatures != null) signatures.endChunk(signature);
         if (hasTrailer) readTrailer();
-        else if (hasMore() && !line().isEmpty()) throw tooLong();
-        if (hasMore()) throw tooLong();
+        else if (hasMore() && !line().isEmpty()) throw trailingData();
+        if (hasMore()) throw trailingData();
         ended = true;
     }
 
@@ -106,7 +106,7 @@ final class AwsChunkedStream extends InputStream {
         while (hasMore()) {
             String line = anyLine().stripTrailing();
             if (line.isEmpty()) {
-                if (++empty > MAX_EMPTY_LINES) throw tooLong();
+                if (++empty > MAX_EMPTY_LINES) throw trailingData();
                 continue;
             }
             int colon = line.indexOf(':');
@@ -162,7 +162,7 @@ final class AwsChunkedStream extends InputStream {
         return S3Error.INCOMPLETE_BODY.failure("the body ended before the final chunk");
     }
 
-    private static S3Exception tooLong() {
+    private static S3Exception trailingData() {
         return S3Error.INCOMPLETE_BODY.failure("unexpected data after the final chunk");
     }
 }

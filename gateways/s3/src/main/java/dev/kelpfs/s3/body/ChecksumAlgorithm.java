@@ -19,10 +19,10 @@ public enum ChecksumAlgorithm {
     SHA1("Sha1"),
     SHA256("Sha256");
 
-    private final String headerEnd;
+    private final String headerSuffix;
 
-    ChecksumAlgorithm(String headerEnd) {
-        this.headerEnd = headerEnd;
+    ChecksumAlgorithm(String headerSuffix) {
+        this.headerSuffix = headerSuffix;
     }
 
     /** Computes a checksum incrementally. Not thread-safe. */
@@ -35,7 +35,7 @@ public enum ChecksumAlgorithm {
 
     /** Returns the header name in its stored form, such as {@code X-Amz-Checksum-Crc32}. */
     public String header() {
-        return "X-Amz-Checksum-" + headerEnd;
+        return "X-Amz-Checksum-" + headerSuffix;
     }
 
     /** Returns the XML element name, such as {@code ChecksumCRC32}. */
@@ -106,8 +106,8 @@ public enum ChecksumAlgorithm {
      * @param value the checksum in Base64
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if it is not
      */
-    public void requirePossible(String value) {
-        if (Expected.decoded(value).length == start().value().length) return;
+    public void requireWellFormed(String value) {
+        if (ExpectedContent.decoded(value).length == start().value().length) return;
         throw S3Error.INVALID_REQUEST.failure("Value for " + header().toLowerCase(Locale.ROOT) + " header is invalid.");
     }
 

@@ -16,25 +16,25 @@ final class CrcSums {
      *
      * @param secondBytes the length of the data that {@code second} covers
      */
-    static long join(ChecksumAlgorithm algorithm, long first, long second, long secondBytes) {
+    static long combine(ChecksumAlgorithm algorithm, long first, long second, long secondBytes) {
         return switch (algorithm) {
-            case CRC32 -> join(CRC32, 32, first, second, secondBytes);
-            case CRC32C -> join(CRC32C, 32, first, second, secondBytes);
-            case CRC64NVME -> join(CRC64NVME, 64, first, second, secondBytes);
+            case CRC32 -> combine(CRC32, 32, first, second, secondBytes);
+            case CRC32C -> combine(CRC32C, 32, first, second, secondBytes);
+            case CRC64NVME -> combine(CRC64NVME, 64, first, second, secondBytes);
             case SHA1, SHA256 -> throw new IllegalArgumentException(algorithm + " checksums cannot be combined");
         };
     }
 
-    private static long join(long polynomial, int width, long first, long second, long secondBytes) {
+    private static long combine(long polynomial, int width, long first, long second, long secondBytes) {
         long[] zeros = oneZeroBit(polynomial, width);
         // Squaring three times turns the one-bit map into the one-byte map.
         for (int i = 0; i < 3; i++) zeros = squared(zeros);
-        long joined = first;
-        for (long left = secondBytes; left != 0; left >>>= 1) {
-            if ((left & 1) != 0) joined = times(zeros, joined);
+        long combined = first;
+        for (long remaining = secondBytes; remaining != 0; remaining >>>= 1) {
+            if ((remaining & 1) != 0) combined = times(zeros, combined);
             zeros = squared(zeros);
         }
-        return joined ^ second;
+        return combined ^ second;
     }
 
     /** Returns the map that appends one zero bit; column {@code i} is the image of bit {@code i}. */

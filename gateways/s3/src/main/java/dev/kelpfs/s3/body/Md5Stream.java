@@ -26,7 +26,7 @@ final class Md5Stream extends FilterInputStream {
      */
     static InputStream expecting(InputStream in, HttpHeaders headers) {
         String sent = headers.get("content-md5");
-        return sent == null ? in : new Md5Stream(in, Expected.md5(sent));
+        return sent == null ? in : new Md5Stream(in, ExpectedContent.md5(sent));
     }
 
     @Override
@@ -45,11 +45,11 @@ final class Md5Stream extends FilterInputStream {
         }
         ended = true;
         byte[] digest = actual.digest();
-        if (!MessageDigest.isEqual(digest, expected)) throw wrong(expected, digest);
+        if (!MessageDigest.isEqual(digest, expected)) throw mismatch(expected, digest);
         return count;
     }
 
-    static RuntimeException wrong(byte[] expected, byte[] actual) {
+    static RuntimeException mismatch(byte[] expected, byte[] actual) {
         return S3Error.BAD_DIGEST.failure("The Content-MD5 you specified did not match what we received.")
                 .with("ExpectedDigest", Base64.getEncoder().encodeToString(expected))
                 .with("CalculatedDigest", Base64.getEncoder().encodeToString(actual));

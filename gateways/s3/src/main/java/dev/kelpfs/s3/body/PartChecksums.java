@@ -13,7 +13,7 @@ public final class PartChecksums {
     private final boolean isComposite;
     private final ChecksumAlgorithm.Sum composite;
     private final int width;
-    private long joined;
+    private long combined;
     private int parts;
 
     /**
@@ -38,12 +38,12 @@ public final class PartChecksums {
         }
         byte[] number = new byte[Long.BYTES];
         System.arraycopy(value, 0, number, Long.BYTES - value.length, value.length);
-        joined = CrcSums.join(algorithm, joined, ByteBuffer.wrap(number).getLong(), bytes);
+        combined = CrcSums.combine(algorithm, combined, ByteBuffer.wrap(number).getLong(), bytes);
     }
 
-    public ObjectChecksum whole() {
+    public ObjectChecksum result() {
         if (isComposite) return new ObjectChecksum(algorithm, base64(composite.value()) + "-" + parts, true);
-        byte[] number = ByteBuffer.allocate(Long.BYTES).putLong(joined).array();
+        byte[] number = ByteBuffer.allocate(Long.BYTES).putLong(combined).array();
         return new ObjectChecksum(algorithm, base64(Arrays.copyOfRange(number, Long.BYTES - width, Long.BYTES)), false);
     }
 

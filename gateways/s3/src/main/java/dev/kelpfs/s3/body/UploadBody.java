@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * must be discarded. Not thread-safe.
  */
 public final class UploadBody extends InputStream {
-    private final Expected expected;
+    private final ExpectedContent expected;
     private final InputStream content;
     private final @Nullable AwsChunkedStream chunks;
     private final @Nullable MessageDigest md5;
@@ -30,7 +30,7 @@ public final class UploadBody extends InputStream {
     private boolean ended;
     private Optional<ObjectChecksum> checksum = Optional.empty();
 
-    private UploadBody(Request request, Payload payload, Expected expected) {
+    private UploadBody(Request request, Payload payload, ExpectedContent expected) {
         this.expected = expected;
         InputStream body = new BodyInputStream(request.body());
         this.chunks = payload instanceof Payload.Chunked frame ? new AwsChunkedStream(body, frame) : null;
@@ -56,8 +56,8 @@ public final class UploadBody extends InputStream {
      *
      * @param required the algorithm to use; any checksum that the client sends must use it too
      */
-    public static UploadBody open(Request request, Payload payload, Optional<ChecksumAlgorithm> wanted) {
-        return new UploadBody(request, payload, Expected.of(request, payload, wanted));
+    public static UploadBody open(Request request, Payload payload, Optional<ChecksumAlgorithm> required) {
+        return new UploadBody(request, payload, ExpectedContent.of(request, payload, required));
     }
 
     /**
@@ -66,17 +66,17 @@ public final class UploadBody extends InputStream {
      * @param hasChecksum whether a checksum header applies to the body rather than to an object
      * @throws dev.kelpfs.s3.protocol.S3Exception EntityTooLarge
      */
-    public static byte[] document(Request request, Payload payload, int mostBytes, boolean hasChecksum) throws IOException {
+    public static byte[] document(Request request, Payload payload, int maxBytes, boolean hasChecksum) throws IOException {
         UploadBody body = hasChecksum ? open(request, payload)
-                : new UploadBody(request, payload, Expected.withoutChecksum(request, payload));
-        if (body.expectedBytes() > mostBytes) throw tooLarge(mostBytes);
-        byte[] all = body.readNBytes(mostBytes + 1);
-        if (all.length > mostBytes) throw tooLarge(mostBytes);
+                : new UploadBody(request, payload, ExpectedContent.withoutChecksum(request, payload));
+        if (body.expectedBytes() > maxBytes) throw tooLarge(maxBytes);
+        byte[] all = body.readNBytes(maxBytes + 1);
+        if (all.length > maxBytes) throw tooLarge(maxBytes);
         return all;
     }
 
-    private static RuntimeException tooLarge(int mostBytes) {
-        return S3Error.ENTITY_TOO_LARGE.failure("the request document is limited to " + mostBytes + " bytes");
+    private static RuntimeException tooLarge(int maxBytes) {
+        return S3Error.ENTITY_TOO_LARGE.failure("the request document is limited to " + maxBytes + " bytes");
     }
 
     /** Returns the declared content length, or -1 if unknown. */
@@ -121,18 +121,18 @@ public final class UploadBody extends InputStream {
         }
         byte[] digest = md5 == null ? new byte[0] : md5.digest();
         if (md5 != null && !MessageDigest.isEqual(digest, expected.md5().orElseThrow())) {
-            throw Md5Stream.wrong(expected.md5().orElseThrow(), digest);
+            throw Md5Stream.mismatch(expected.md5().orElseThrow(), digest);
         }
-        if (sum != null) checkSum(expected.algorithm().orElseThrow(), Base64.getEncoder().encodeToString(sum.value()));
+        if (sum != null) verifyChecksum(expected.algorithm().orElseThrow(), Base64.getEncoder().encodeToString(sum.value()));
     }
 
-    private void checkSum(ChecksumAlgorithm algorithm, String actual) {
+    private void verifyChecksum(ChecksumAlgorithm algorithm, String actual) {
         Optional<String> sent = expected.checksum();
         if (expected.inTrailer() && chunks != null) {
             String name = algorithm.header().toLowerCase(Locale.ROOT);
             sent = Optional.ofNullable(chunks.trailer().get(name));
             if (sent.isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("trailer " + name + " was declared but is missing");
-            algorithm.requirePossible(sent.get());
+            algorithm.requireWellFormed(sent.get());
         }
         if (sent.isPresent() && !sent.get().equals(actual)) {
             throw S3Error.BAD_DIGEST.failure("The " + algorithm + " you specified did not match the calculated checksum.");

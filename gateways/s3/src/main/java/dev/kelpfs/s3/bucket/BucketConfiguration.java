@@ -15,7 +15,7 @@ public final class BucketConfiguration {
      * requested.
      */
     public static final String LOCATION = "Kelp-Bucket-Location";
-    private static final int MOST_TAGS = 50;
+    private static final int MAX_TAGS = 50;
 
     private BucketConfiguration() {}
 
@@ -27,12 +27,12 @@ public final class BucketConfiguration {
      */
     static void apply(byte[] document, Entry.Builder bucket) {
         if (document.length == 0) return;
-        XmlElement wanted = XmlElement.parse(document, "CreateBucketConfiguration");
-        String location = wanted.text("LocationConstraint");
+        XmlElement configuration = XmlElement.parse(document, "CreateBucketConfiguration");
+        String location = configuration.text("LocationConstraint");
         if (!location.isEmpty()) bucket.putExtended(LOCATION, ByteString.copyFromUtf8(location));
         Map<String, String> tags = new LinkedHashMap<>();
-        wanted.child("Tags").ifPresent(set -> set.children("Tag")
-                .forEach(tag -> TagSet.add(tags, tag.text("Key"), tag.text("Value"), MOST_TAGS)));
+        configuration.child("Tags").ifPresent(set -> set.children("Tag")
+                .forEach(tag -> TagSet.add(tags, tag.text("Key"), tag.text("Value"), MAX_TAGS)));
         if (!tags.isEmpty()) bucket.setContent(BucketMetadata.newBuilder().putAllTags(tags).build().toByteString());
     }
 

@@ -44,7 +44,7 @@ public final class BucketHandlers {
     private static final int BUCKET_MODE = EntryMode.DIRECTORY | 0777;
 
     private final ObjectTree objects;
-    private final AclRequests lists;
+    private final AclRequests acls;
     private final Supplier<Identities> identities;
     private final InstantSource clock;
     private final boolean deletesObjects;
@@ -58,7 +58,7 @@ public final class BucketHandlers {
         this.deletesObjects = deletesObjects;
         this.objects = objects;
         this.identities = identities;
-        this.lists = new AclRequests(identities);
+        this.acls = new AclRequests(identities);
         this.clock = clock;
     }
 
@@ -67,15 +67,15 @@ public final class BucketHandlers {
         requireName(bucket);
         byte[] settings = call.request().contentLength() == 0 ? new byte[0] : call.document();
         String owner = call.caller().account().id();
-        Optional<AccessControlList> list = lists.ofHeaders(call.request().headers(), owner, owner);
-        Entry.Builder made = entry(call.caller());
-        Versioning.atCreation(call.header("x-amz-bucket-object-lock-enabled")).forEach(made::putExtended);
-        BucketConfiguration.apply(settings, made);
-        list.ifPresent(wanted -> made.putExtended(AccessControlList.ATTRIBUTE, wanted.toAttribute()));
+        Optional<AccessControlList> list = acls.ofHeaders(call.request().headers(), owner, owner);
+        Entry.Builder created = entry(call.caller());
+        Versioning.atCreation(call.header("x-amz-bucket-object-lock-enabled")).forEach(created::putExtended);
+        BucketConfiguration.apply(settings, created);
+        list.ifPresent(acl -> created.putExtended(AccessControlList.ATTRIBUTE, acl.toAttribute()));
         String ownership = call.header("x-amz-object-ownership");
         if (!ownership.isEmpty()) {
-            AclRules.requireOwnership(ObjectOwnership.of(ownership), ObjectAttributes.acl(made.build()));
-            made.putExtended(ObjectOwnership.ATTRIBUTE, ByteString.copyFromUtf8(ownership));
+            AclRules.requireOwnership(ObjectOwnership.of(ownership), ObjectAttributes.acl(created.build()));
+            created.putExtended(ObjectOwnership.ATTRIBUTE, ByteString.copyFromUtf8(ownership));
         }
         EntryPath path = objects.bucket(bucket);
         objects.files().change(List.of(path), changes -> {
@@ -83,10 +83,10 @@ public final class BucketHandlers {
             if (current.isPresent()) {
                 // Clients treat BucketAlreadyOwnedByYou as success, so the bucket must also have the requested ACL.
                 boolean isOwn = isOwner(call.caller(), current.get())
-                        && ObjectAttributes.acl(current.get()).equals(ObjectAttributes.acl(made.build()));
+                        && ObjectAttributes.acl(current.get()).equals(ObjectAttributes.acl(created.build()));
                 throw (isOwn ? S3Error.BUCKET_ALREADY_OWNED_BY_YOU : S3Error.BUCKET_ALREADY_EXISTS).failure();
             }
-            changes.put(path, made.build());
+            changes.put(path, created.build());
             return path;
         });
         return Response.of(200).header("Location", "/" + bucket);
@@ -109,9 +109,9 @@ public final class BucketHandlers {
      *
      * @throws IOException if it cannot be created, including if the name is invalid
      */
-    public void provide(String bucket) throws IOException {
+    public void createIfMissing(String bucket) throws IOException {
         try {
-            provide(bucket, Identity.administrator("admin"));
+            createIfMissing(bucket, Identity.administrator("admin"));
         } catch (S3Exception invalid) {
             throw new IOException(invalid.reason(), invalid);
         }
@@ -122,13 +122,13 @@ public final class BucketHandlers {
      *
      * @throws S3Exception if the name is invalid
      */
-    public void provide(String bucket, Identity owner) throws IOException {
+    public void createIfMissing(String bucket, Identity owner) throws IOException {
         if (objects.findBucket(bucket).isPresent()) return;
         requireName(bucket);
         EntryPath path = objects.bucket(bucket);
-        Entry made = entry(owner).build();
+        Entry created = entry(owner).build();
         objects.files().change(List.of(path), changes -> {
-            if (changes.find(path).isEmpty()) changes.put(path, made);
+            if (changes.find(path).isEmpty()) changes.put(path, created);
             return path;
         });
     }
@@ -186,31 +186,31 @@ public final class BucketHandlers {
     /** Handles ListBuckets, which returns the buckets owned by the caller or its account, plus those it may list. */
     public Response list(S3Call call) throws IOException {
         String limit = call.parameter("max-buckets");
-        long most = limit.isEmpty() ? MAX_BUCKETS : Numbers.atLeast(1, "max-buckets", limit);
-        if (most > MAX_BUCKETS) throw S3Error.INVALID_ARGUMENT.failure("max-buckets must be at most " + MAX_BUCKETS + ", got " + limit);
+        long maxBuckets = limit.isEmpty() ? MAX_BUCKETS : Numbers.atLeast(1, "max-buckets", limit);
+        if (maxBuckets > MAX_BUCKETS) throw S3Error.INVALID_ARGUMENT.failure("max-buckets must be at most " + MAX_BUCKETS + ", got " + limit);
         String prefix = call.parameter("prefix");
         String after = ContinuationToken.lastName(call.parameter("continuation-token"));
         List<Entry> buckets = new ArrayList<>();
         objects.files().list(objects.files().buckets(), new NameRange(after, false, prefix), entry -> {
-            if (isShown(call.caller(), entry)) buckets.add(entry);
-            return buckets.size() <= most;
+            if (isVisible(call.caller(), entry)) buckets.add(entry);
+            return buckets.size() <= maxBuckets;
         });
         XmlWriter xml = XmlWriter.document("ListAllMyBucketsResult");
         xml.open("Owner").text("ID", call.caller().account().id()).text("DisplayName", call.caller().account().displayName()).close();
         xml.open("Buckets");
-        for (Entry each : buckets.subList(0, (int) Math.min(most, buckets.size()))) {
+        for (Entry each : buckets.subList(0, (int) Math.min(maxBuckets, buckets.size()))) {
             Instant created = Instant.ofEpochSecond(each.getAttributes().getCrtime());
             xml.open("Bucket").text("Name", each.getName()).text("CreationDate", XmlResponses.time(created)).close();
         }
         xml.close();
         if (!prefix.isEmpty()) xml.text("Prefix", prefix);
-        if (buckets.size() > most) xml.text("ContinuationToken", ContinuationToken.of(buckets.get((int) most - 1).getName()));
+        if (buckets.size() > maxBuckets) xml.text("ContinuationToken", ContinuationToken.of(buckets.get((int) maxBuckets - 1).getName()));
         return XmlResponses.of(xml);
     }
 
-    private boolean isShown(Identity caller, Entry entry) {
+    private boolean isVisible(Identity caller, Entry entry) {
         return EntryMode.isDirectory(entry) && !entry.getName().startsWith(".")
-                && !identities.get().isForeign(caller, ObjectAttributes.owner(entry)) && (isOwner(caller, entry)
+                && !identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry)) && (isOwner(caller, entry)
                         || caller.account().id().equals(ObjectAttributes.owner(entry))
                         || caller.isAllowed(ActionKind.LIST, entry.getName(), "") || caller.decide(new PolicyRequest(
                                 List.of(), S3Operation.LIST_OBJECTS.policyAction(), "arn:aws:s3:::" + entry.getName(), key -> List.of()))

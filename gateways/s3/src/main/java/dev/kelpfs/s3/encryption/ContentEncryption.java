@@ -2,7 +2,7 @@ package dev.kelpfs.s3.encryption;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
@@ -50,16 +50,16 @@ public final class ContentEncryption {
 
     /** Writes a file. The parameters are the same as for {@link FileTree#write}. */
     public <P, T> T write(
-            FileTree files, EntryPath path, InputStream content, WriteTerms terms, Preparation<P> preparation,
+            FileTree files, EntryPath path, InputStream content, WriteSpec terms, Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
         if (key.isEmpty()) return files.write(path, content, terms, written -> preparation.prepare(new Stored(written, Map.of())), step);
         byte[] iv = new byte[Aes.BLOCK_BYTES];
         random.nextBytes(iv);
         EncryptingStream encrypted = new EncryptingStream(content, key.get().bytes(), iv);
-        WriteTerms ofCipher = new WriteTerms(
-                WriteTerms.NOT_COMPRESSED, terms.expectedBytes(), terms.offset(), terms.modifiedNanos(), terms.place(), terms.ttl(),
+        WriteSpec ciphertextTerms = new WriteSpec(
+                WriteSpec.NOT_COMPRESSED, terms.expectedBytes(), terms.offset(), terms.modifiedNanos(), terms.place(), terms.ttl(),
                 terms.synced(), terms.chunkBytes(), terms.inlining());
-        return files.write(path, encrypted, ofCipher, written -> preparation.prepare(describe(written, encrypted, iv)), step);
+        return files.write(path, encrypted, ciphertextTerms, written -> preparation.prepare(describe(written, encrypted, iv)), step);
     }
 
     /** Validates stored content and creates the value to commit with it. */
@@ -86,7 +86,7 @@ public final class ContentEncryption {
     }
 
     /** Returns the attributes for a multipart upload whose parts use this encryption. */
-    public Map<String, ByteString> ofUpload() {
+    public Map<String, ByteString> uploadAttributes() {
         Map<String, ByteString> all = new HashMap<>(attributes);
         if (type == SSEType.SSE_S3 || type == SSEType.SSE_KMS) {
             all.put(EncryptionAttributes.UPLOAD_KIND, ByteString.copyFromUtf8(KeyRecord.ALGORITHM));

@@ -16,17 +16,17 @@ import java.util.Optional;
  */
 record CustomerKey(byte[] bytes, String md5) {
     /** Headers for the request's target object. */
-    static final Names OF_OBJECT = Names.startingWith("x-amz-server-side-encryption-customer-");
+    static final HeaderSet OBJECT_HEADERS = HeaderSet.startingWith("x-amz-server-side-encryption-customer-");
     /** Headers for the source of a copy. */
-    static final Names OF_SOURCE = Names.startingWith("x-amz-copy-source-server-side-encryption-customer-");
+    static final HeaderSet COPY_SOURCE_HEADERS = HeaderSet.startingWith("x-amz-copy-source-server-side-encryption-customer-");
     static final String ALGORITHM = "AES256";
-    private static final String REQUESTS = "Requests specifying Server Side Encryption with Customer provided keys must provide ";
+    private static final String ERROR_PREFIX = "Requests specifying Server Side Encryption with Customer provided keys must provide ";
 
     /** The names of the three SSE-C headers. */
-    record Names(AsciiString algorithm, AsciiString key, AsciiString md5) {
-        private static Names startingWith(String start) {
-            return new Names(
-                    AsciiString.cached(start + "algorithm"), AsciiString.cached(start + "key"), AsciiString.cached(start + "key-md5"));
+    record HeaderSet(AsciiString algorithm, AsciiString key, AsciiString md5) {
+        private static HeaderSet startingWith(String prefix) {
+            return new HeaderSet(
+                    AsciiString.cached(prefix + "algorithm"), AsciiString.cached(prefix + "key"), AsciiString.cached(prefix + "key-md5"));
         }
     }
 
@@ -35,15 +35,15 @@ record CustomerKey(byte[] bytes, String md5) {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception if one is missing or they are inconsistent
      */
-    static Optional<CustomerKey> of(HttpHeaders headers, Names names) {
+    static Optional<CustomerKey> of(HttpHeaders headers, HeaderSet names) {
         String algorithm = headers.get(names.algorithm, "");
         String key = headers.get(names.key, "");
         String md5 = headers.get(names.md5, "");
         if (algorithm.isEmpty() && key.isEmpty() && md5.isEmpty()) return Optional.empty();
-        if (algorithm.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(REQUESTS + "a valid encryption algorithm.");
+        if (algorithm.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "a valid encryption algorithm.");
         if (!algorithm.equals(ALGORITHM)) throw S3Error.INVALID_ENCRYPTION_ALGORITHM.failure();
-        if (key.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(REQUESTS + "an appropriate secret key.");
-        if (md5.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(REQUESTS + "the client calculated MD5 of the secret key.");
+        if (key.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "an appropriate secret key.");
+        if (md5.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "the client calculated MD5 of the secret key.");
         byte[] bytes = decoded(key);
         if (bytes.length != Aes.KEY_BYTES) {
             throw S3Error.INVALID_ARGUMENT.failure("The secret key was invalid for the specified algorithm.");
@@ -55,7 +55,7 @@ record CustomerKey(byte[] bytes, String md5) {
     private static byte[] decoded(String text) {
         try {
             return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException otherText) {
+        } catch (IllegalArgumentException malformed) {
             return new byte[0];
         }
     }

@@ -35,7 +35,7 @@ public final class Encryption {
 
     private final FileTree files;
     private final ServerKeys keys;
-    private final ServiceKeys serviceKeys;
+    private final KmsObjectKeys serviceKeys;
     private final RandomGenerator random;
 
     /**
@@ -48,7 +48,7 @@ public final class Encryption {
             FileTree files, KeySource source, Optional<KeyManagement> service, InstantSource clock, RandomGenerator random) {
         this.files = files;
         this.keys = new ServerKeys(files, source, clock, random);
-        this.serviceKeys = new ServiceKeys(service, random);
+        this.serviceKeys = new KmsObjectKeys(service, random);
         this.random = random;
     }
 
@@ -58,9 +58,9 @@ public final class Encryption {
      * @throws dev.kelpfs.s3.protocol.S3Exception if the headers are invalid
      */
     public ContentEncryption forObject(HttpHeaders headers, Entry bucket) throws IOException {
-        Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OF_OBJECT);
+        Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OBJECT_HEADERS);
         String method = headers.get(METHOD, "");
-        if (!method.isEmpty() && !isKnown(method)) {
+        if (!method.isEmpty() && !isSupported(method)) {
             throw S3Error.INVALID_ARGUMENT.failure("The encryption method specified is not supported: " + method);
         }
         if (customer.isPresent() && !method.isEmpty()) {
@@ -74,13 +74,13 @@ public final class Encryption {
                     + METHOD + " : aws:kms");
         }
         if (customer.isPresent()) return ofCustomer(customer.get());
-        EncryptionConfiguration byDefault = byDefault(bucket);
+        EncryptionConfiguration bucketDefault = bucketDefault(bucket);
         String bucketKey = headers.get(EncryptionAttributes.BUCKET_KEY);
-        boolean hasBucketKey = bucketKey == null ? byDefault.getBucketKeyEnabled() : bucketKey.equals("true");
-        String chosen = method.isEmpty() ? byDefault.getSseAlgorithm() : method;
+        boolean hasBucketKey = bucketKey == null ? bucketDefault.getBucketKeyEnabled() : bucketKey.equals("true");
+        String chosen = method.isEmpty() ? bucketDefault.getSseAlgorithm() : method;
         if (chosen.isEmpty()) return ContentEncryption.NONE;
         if (!chosen.equals(KMS)) return ofServer(keys.next("", ""), "", false, EncryptionContext.NONE);
-        ObjectKey key = named(method.isEmpty() ? byDefault.getKmsKeyId() : name, bucket.getName(), context, hasBucketKey);
+        ObjectKey key = kmsKey(method.isEmpty() ? bucketDefault.getKmsKeyId() : name, bucket.getName(), context, hasBucketKey);
         return ofServer(key, key.sealed().name(), hasBucketKey, context);
     }
 
@@ -89,7 +89,7 @@ public final class Encryption {
      *
      * @param name the name of the key that wraps it; empty for the default
      */
-    private ObjectKey named(String name, String bucket, EncryptionContext context, boolean hasBucketKey) throws IOException {
+    private ObjectKey kmsKey(String name, String bucket, EncryptionContext context, boolean hasBucketKey) throws IOException {
         requireKeyName(name);
         if (serviceKeys.service().isPresent()) return serviceKeys.next(name, bucket, context, hasBucketKey);
         return keys.next(name.isEmpty() ? DEFAULT_KEY : name, context.header().isEmpty() ? "" : context.of(bucket));
@@ -110,7 +110,7 @@ public final class Encryption {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception for a valid AWS method that is not supported yet
      */
-    public static boolean isKnown(String method) {
+    public static boolean isSupported(String method) {
         if (method.equals("aws:kms:dsse")) throw S3Error.NOT_IMPLEMENTED.failure("dual-layer encryption is not supported; use aws:kms");
         return method.equals(KeyRecord.ALGORITHM) || method.equals(KMS);
     }
@@ -119,10 +119,10 @@ public final class Encryption {
         if (!name.isEmpty() && !KEY_NAME.matcher(name).matches()) throw S3Error.KMS_NOT_FOUND.failure("Invalid keyId '" + name + "'");
     }
 
-    private static EncryptionConfiguration byDefault(Entry bucket) {
+    private static EncryptionConfiguration bucketDefault(Entry bucket) {
         try {
             return BucketMetadata.parseFrom(bucket.getContent()).getEncryption();
-        } catch (InvalidProtocolBufferException otherContent) {
+        } catch (InvalidProtocolBufferException malformed) {
             return EncryptionConfiguration.getDefaultInstance();
         }
     }
@@ -133,7 +133,7 @@ public final class Encryption {
         if (!name.isEmpty()) attributes.put(EncryptionAttributes.KEY_NAME, ByteString.copyFromUtf8(name));
         if (hasBucketKey) attributes.put(EncryptionAttributes.BUCKET_KEY, ByteString.copyFromUtf8("true"));
         if (!context.header().isEmpty()) attributes.put(EncryptionAttributes.CONTEXT, ByteString.copyFromUtf8(context.header()));
-        SSEType type = key.sealed().isOfService() ? SSEType.SSE_KMS : SSEType.SSE_S3;
+        SSEType type = key.sealed().isKms() ? SSEType.SSE_KMS : SSEType.SSE_S3;
         return new ContentEncryption(Optional.of(key), type, attributes, random);
     }
 
@@ -150,7 +150,7 @@ public final class Encryption {
      */
     public ContentEncryption forPart(HttpHeaders headers, Entry upload) throws IOException {
         String md5 = EncryptionAttributes.customerMd5(upload.getExtendedMap());
-        Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OF_OBJECT);
+        Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OBJECT_HEADERS);
         if (md5.isEmpty() && customer.isPresent()) {
             throw S3Error.INVALID_REQUEST.failure("The multipart upload initiate did not request encryption with this key");
         }
@@ -164,19 +164,19 @@ public final class Encryption {
             }
             return ofCustomer(customer.get());
         }
-        if (upload.containsExtended(EncryptionAttributes.OTHER_UPLOAD)) {
+        if (upload.containsExtended(EncryptionAttributes.SEAWEED_KMS_UPLOAD)) {
             throw S3Error.INVALID_REQUEST.failure("This upload was initiated on a SeaweedFS gateway, which must receive all of its parts");
         }
         ByteString key = upload.getExtendedOrDefault(EncryptionAttributes.UPLOAD_KEY, ByteString.EMPTY);
         if (key.isEmpty()) return ContentEncryption.NONE;
         KeyRecord sealed = KeyRecord.parse(EncryptionAttributes.uploadKey(key));
-        return ofServer(new ObjectKey(opened(sealed), sealed),
+        return ofServer(new ObjectKey(unwrap(sealed), sealed),
                 upload.getExtendedOrDefault(EncryptionAttributes.KEY_NAME, ByteString.EMPTY).toStringUtf8(),
                 upload.containsExtended(EncryptionAttributes.BUCKET_KEY), EncryptionContext.NONE);
     }
 
-    private byte[] opened(KeyRecord stored) throws IOException {
-        return stored.isOfService() ? serviceKeys.open(stored) : keys.open(stored);
+    private byte[] unwrap(KeyRecord stored) throws IOException {
+        return stored.isKms() ? serviceKeys.open(stored) : keys.open(stored);
     }
 
     /**
@@ -201,7 +201,7 @@ public final class Encryption {
         if (headers.contains(METHOD)) {
             throw S3Error.INVALID_ARGUMENT.failure(METHOD + " header is not supported for this operation.");
         }
-        return fitting(CustomerKey.of(headers, CustomerKey.OF_OBJECT), object);
+        return requireMatching(CustomerKey.of(headers, CustomerKey.OBJECT_HEADERS), object);
     }
 
     /** Returns whether an object's content is stored unencrypted. */
@@ -217,10 +217,10 @@ public final class Encryption {
      * @throws dev.kelpfs.s3.protocol.S3Exception if the key is missing or wrong
      */
     public RangeSource readSource(HttpHeaders headers, Entry object) throws IOException {
-        return read(fitting(CustomerKey.of(headers, CustomerKey.OF_SOURCE), object), object);
+        return read(requireMatching(CustomerKey.of(headers, CustomerKey.COPY_SOURCE_HEADERS), object), object);
     }
 
-    private static Optional<CustomerKey> fitting(Optional<CustomerKey> customer, Entry object) {
+    private static Optional<CustomerKey> requireMatching(Optional<CustomerKey> customer, Entry object) {
         String md5 = EncryptionAttributes.customerMd5(object.getExtendedMap());
         if (md5.isEmpty() && customer.isPresent()) {
             throw S3Error.INVALID_REQUEST.failure("The encryption parameters are not applicable to this object.");
@@ -240,7 +240,7 @@ public final class Encryption {
         ByteString stored = attributes.getOrDefault(EncryptionAttributes.KMS_KEY,
                 attributes.getOrDefault(EncryptionAttributes.SERVER_KEY, ByteString.EMPTY));
         // Unwrap the key before the response starts, so that a missing key yields a proper error response.
-        byte[] key = customer.isPresent() ? customer.get().bytes() : opened(KeyRecord.parse(stored));
+        byte[] key = customer.isPresent() ? customer.get().bytes() : unwrap(KeyRecord.parse(stored));
         SegmentKeys segmentKeys = segment -> segment.key().isPresent() ? serviceKeys.open(segment.key().get()) : key;
         return (from, count) -> {
             List<Segment> segments = count == 0 ? List.of() : Segment.of(object, EncryptionAttributes.iv(object));

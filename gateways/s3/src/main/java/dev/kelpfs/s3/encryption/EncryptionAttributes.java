@@ -26,7 +26,7 @@ public final class EncryptionAttributes {
     static final String UPLOAD_KEY = "x-seaweedfs-sse-s3-key-data";
     static final String UPLOAD_IV = "x-seaweedfs-sse-s3-base-iv";
     /** Marks an upload that a SeaweedFS gateway encrypts with a KMS. */
-    static final String OTHER_UPLOAD = "x-seaweedfs-sse-kms-key-id";
+    static final String SEAWEED_KMS_UPLOAD = "x-seaweedfs-sse-kms-key-id";
 
     private EncryptionAttributes() {}
 
@@ -78,7 +78,7 @@ public final class EncryptionAttributes {
                     .ifPresent(part -> attributes.put(KMS_KEY, part.getExtendedOrThrow(KMS_KEY)));
             return;
         }
-        if (key != null) attributes.put(KeyRecord.parse(uploadKey(key)).isOfService() ? KMS_KEY : SERVER_KEY, uploadKey(key));
+        if (key != null) attributes.put(KeyRecord.parse(uploadKey(key)).isKms() ? KMS_KEY : SERVER_KEY, uploadKey(key));
         List<Segment> segments = new ArrayList<>();
         long start = 0;
         for (Entry part : parts) {
@@ -100,10 +100,10 @@ public final class EncryptionAttributes {
 
     /** Returns the IV of an object or part, or an empty array if it has no single IV. */
     static byte[] iv(Entry entry) {
-        ByteString ofCustomer = entry.getExtendedOrDefault(CUSTOMER_IV, ByteString.EMPTY);
-        if (ofCustomer.size() == Aes.BLOCK_BYTES) return ofCustomer.toByteArray();
+        ByteString customerIv = entry.getExtendedOrDefault(CUSTOMER_IV, ByteString.EMPTY);
+        if (customerIv.size() == Aes.BLOCK_BYTES) return customerIv.toByteArray();
         // Early SeaweedFS releases stored it in Base64.
-        if (!ofCustomer.isEmpty()) return Base64.getDecoder().decode(ofCustomer.toByteArray());
+        if (!customerIv.isEmpty()) return Base64.getDecoder().decode(customerIv.toByteArray());
         ByteString key = entry.getExtendedOrDefault(SERVER_KEY, entry.getExtendedOrDefault(KMS_KEY, ByteString.EMPTY));
         if (!key.isEmpty()) return KeyRecord.parse(key).bytes("iv");
         return entry.getChunksCount() == 0 || entry.getChunks(0).getSseMetadata().isEmpty()

@@ -40,7 +40,7 @@ record EncryptionContext(String header) {
         Struct.Builder document = Struct.newBuilder();
         try {
             if (!header.isEmpty()) JsonFormat.parser().merge(new String(Base64.getDecoder().decode(header), UTF_8), document);
-        } catch (IllegalArgumentException | InvalidProtocolBufferException otherText) {
+        } catch (IllegalArgumentException | InvalidProtocolBufferException malformed) {
             throw invalid();
         }
         TreeMap<String, String> pairs = new TreeMap<>();

@@ -46,7 +46,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
     }
 
     /** Like {@link #ofServer}, but for a key wrapped by a KMS data key. */
-    static KeyRecord ofService(String keyId, WrappedKey wrapped, byte[] sealed, byte[] nonce, String associated) {
+    static KeyRecord ofKms(String keyId, WrappedKey wrapped, byte[] sealed, byte[] nonce, String associated) {
         return new KeyRecord(Map.of("algorithm", Encryption.KMS, "keyId", keyId, WRAPPED, text(wrapped), "encryptedDEK", text(sealed),
                 "nonce", text(nonce), ASSOCIATED, associated), 0);
     }
@@ -71,8 +71,8 @@ record KeyRecord(Map<String, String> fields, long offset) {
         Struct.Builder all = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json.toStringUtf8(), all);
-        } catch (InvalidProtocolBufferException otherText) {
-            throw new IllegalArgumentException("invalid key record: " + otherText.getMessage(), otherText);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalArgumentException("invalid key record: " + malformed.getMessage(), malformed);
         }
         return all.build();
     }
@@ -81,7 +81,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
     KeyRecord with(byte[] key, byte[] iv) {
         Map<String, String> all = new TreeMap<>(fields);
         all.put("iv", text(iv));
-        if (!isOfCustomer()) all.put("keyCommitment", text(Aes.commitment(key, iv, fields.getOrDefault("algorithm", ALGORITHM))));
+        if (!isCustomerKey()) all.put("keyCommitment", text(Aes.commitment(key, iv, fields.getOrDefault("algorithm", ALGORITHM))));
         return new KeyRecord(all, 0);
     }
 
@@ -93,18 +93,18 @@ record KeyRecord(Map<String, String> fields, long offset) {
      */
     KeyRecord ofChunk(byte[] key, byte[] iv, long start) {
         // The wrapped key is stored only with the object, so that it can be rewrapped.
-        if (isOfService()) return new KeyRecord(Map.of("algorithm", Encryption.KMS, "iv", text(Aes.counter(iv, start))), 0);
-        return isOfCustomer() ? new KeyRecord(with(key, iv).fields, start) : with(key, Aes.counter(iv, start));
+        if (isKms()) return new KeyRecord(Map.of("algorithm", Encryption.KMS, "iv", text(Aes.counter(iv, start))), 0);
+        return isCustomerKey() ? new KeyRecord(with(key, iv).fields, start) : with(key, Aes.counter(iv, start));
     }
 
     /** Returns the client-visible name of the wrapping key, or an empty string for the server key. */
     String name() {
         String id = fields.getOrDefault("keyId", "");
-        if (isOfService()) return id;
-        return id.startsWith(ServerKeys.NAMED) ? id.substring(ServerKeys.NAMED.length()) : "";
+        if (isKms()) return id;
+        return id.startsWith(ServerKeys.NAMED_PREFIX) ? id.substring(ServerKeys.NAMED_PREFIX.length()) : "";
     }
 
-    boolean isOfService() {
+    boolean isKms() {
         return Encryption.KMS.equals(fields.get("algorithm"));
     }
 
@@ -148,7 +148,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return ByteString.copyFromUtf8(json.toStringUtf8().replace(fields.getOrDefault(WRAPPED, ""), text(wrapped)));
     }
 
-    private boolean isOfCustomer() {
+    private boolean isCustomerKey() {
         return fields.containsKey("keyMD5");
     }
 
@@ -161,7 +161,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
         JsonObject json = new JsonObject();
         fields.forEach(json::put);
         // Readers expect an integer here and strings in all other fields.
-        if (isOfCustomer()) json.put(OFFSET, offset);
+        if (isCustomerKey()) json.put(OFFSET, offset);
         return ByteString.copyFromUtf8(json.toString());
     }
 

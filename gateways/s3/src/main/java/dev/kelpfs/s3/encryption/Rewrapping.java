@@ -8,7 +8,7 @@ import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.s3.kms.KeyManagement;
-import dev.kelpfs.s3.kms.RenewedKeys;
+import dev.kelpfs.s3.kms.KeyRewrapper;
 import dev.kelpfs.s3.kms.WrappedKey;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;
@@ -32,10 +32,10 @@ public final class Rewrapping {
     /**
      * Maximum attempts for a file that is being modified concurrently. The filer itself waits briefly on each attempt.
      */
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     private final FileTree files;
-    private final RenewedKeys versions;
+    private final KeyRewrapper versions;
     private final BiConsumer<EntryPath, String> problems;
     private long objects;
     private long changed;
@@ -86,11 +86,11 @@ public final class Rewrapping {
             if (busy.reason() != Reason.BUSY) throw new UncheckedIOException(busy);
             failed++;
             problems.accept(path, String.valueOf(busy.getMessage()));
-        } catch (S3Exception | IllegalArgumentException refused) {
+        } catch (S3Exception | IllegalArgumentException rejected) {
             // There is no point in continuing while the KMS is unavailable.
-            if (refused instanceof S3Exception known && known.status() == UNAVAILABLE) throw refused;
+            if (rejected instanceof S3Exception known && known.status() == UNAVAILABLE) throw rejected;
             failed++;
-            problems.accept(path, String.valueOf(refused.getMessage()));
+            problems.accept(path, String.valueOf(rejected.getMessage()));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -105,13 +105,13 @@ public final class Rewrapping {
             hasKeys[0] = true;
             WrappedKey old = record.wrapped();
             if (!renewed.containsKey(old.ciphertext())) {
-                versions.renewed(old).ifPresent(key -> renewed.put(old.ciphertext(), key));
+                versions.rewrapped(old).ifPresent(key -> renewed.put(old.ciphertext(), key));
             }
             return json;
         });
         if (hasKeys[0]) objects++;
         if (renewed.isEmpty()) return;
-        for (int left = TRIES - 1; !isReplaced(path, renewed, left == 0); left--) Thread.onSpinWait();
+        for (int attemptsLeft = MAX_ATTEMPTS - 1; !tryReplace(path, renewed, attemptsLeft == 0); attemptsLeft--) Thread.onSpinWait();
         changed++;
     }
 
@@ -120,7 +120,7 @@ public final class Rewrapping {
      *
      * @return false if the file is being modified concurrently and this is not the last attempt
      */
-    private boolean isReplaced(EntryPath path, Map<String, WrappedKey> renewed, boolean isLast) throws IOException {
+    private boolean tryReplace(EntryPath path, Map<String, WrappedKey> renewed, boolean isLast) throws IOException {
         try {
             files.change(List.of(path), changes -> {
                 Optional<Entry> now = changes.find(path);
@@ -144,12 +144,12 @@ public final class Rewrapping {
     /** Returns the entry with a function applied to every record that can contain a KMS data key. */
     private static Entry withKeys(Entry entry, UnaryOperator<ByteString> change) {
         Entry.Builder next = entry.toBuilder();
-        ByteString ofObject = entry.getExtendedOrDefault(EncryptionAttributes.KMS_KEY, ByteString.EMPTY);
-        if (!ofObject.isEmpty()) next.putExtended(EncryptionAttributes.KMS_KEY, change.apply(ofObject));
-        ByteString ofUpload = entry.getExtendedOrDefault(EncryptionAttributes.UPLOAD_KEY, ByteString.EMPTY);
-        if (!ofUpload.isEmpty()) {
+        ByteString objectKey = entry.getExtendedOrDefault(EncryptionAttributes.KMS_KEY, ByteString.EMPTY);
+        if (!objectKey.isEmpty()) next.putExtended(EncryptionAttributes.KMS_KEY, change.apply(objectKey));
+        ByteString uploadKey = entry.getExtendedOrDefault(EncryptionAttributes.UPLOAD_KEY, ByteString.EMPTY);
+        if (!uploadKey.isEmpty()) {
             next.putExtended(EncryptionAttributes.UPLOAD_KEY,
-                    EncryptionAttributes.base64(change.apply(EncryptionAttributes.uploadKey(ofUpload))));
+                    EncryptionAttributes.base64(change.apply(EncryptionAttributes.uploadKey(uploadKey))));
         }
         for (int i = 0; i < entry.getChunksCount(); i++) {
             FileChunk chunk = entry.getChunks(i);

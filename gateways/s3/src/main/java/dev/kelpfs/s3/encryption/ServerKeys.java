@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 final class ServerKeys {
     private static final EntryPath FILE = EntryPath.parse("/etc/s3/sse_kek");
     /** Directory with former keys and the keys of clusters replicated with this one. */
-    private static final EntryPath OTHERS = EntryPath.parse("/etc/s3/sse_kek.d");
+    private static final EntryPath EXTRA_KEYS_DIRECTORY = EntryPath.parse("/etc/s3/sse_kek.d");
     private static final byte[] WRAPPED = "SWv2".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OLD_SALT = "seaweedfs-sse-s3-kek-wrapping-v1".getBytes(StandardCharsets.US_ASCII);
     private static final int SALT_BYTES = 32;
     private static final int FILE_MODE = 0600;
     private static final String KEY_ID = "sse-s3-key-1";
     /** ID prefix of keys that are derived for a name. */
-    static final String NAMED = "kms/";
-    private static final byte[] NOTHING = {};
+    static final String NAMED_PREFIX = "kms/";
+    private static final byte[] NO_ASSOCIATED_DATA = {};
 
     private final FileTree files;
     private final KeySource source;
@@ -64,14 +64,14 @@ final class ServerKeys {
     ObjectKey next(String name, String associated) throws IOException {
         byte[] key = bytes(Aes.KEY_BYTES);
         byte[] nonce = bytes(Aes.NONCE_BYTES);
-        String id = name.isEmpty() ? KEY_ID : NAMED + name;
+        String id = name.isEmpty() ? KEY_ID : NAMED_PREFIX + name;
         byte[] sealed = Aes.seal(named(keys(true).getFirst(), id), nonce, key, associated.getBytes(StandardCharsets.UTF_8));
         return new ObjectKey(key, KeyRecord.ofServer(id, sealed, nonce, associated));
     }
 
     /** Returns the server key, or the key derived from it for a named ID. */
     private static byte[] named(byte[] key, String id) {
-        return id.startsWith(NAMED) ? derived(key, new byte[0], id) : key;
+        return id.startsWith(NAMED_PREFIX) ? derived(key, new byte[0], id) : key;
     }
 
     byte[] bytes(int count) {
@@ -89,7 +89,7 @@ final class ServerKeys {
         List<byte[]> known = keys(false);
         Optional<byte[]> opened = open(stored, known);
         // Another cluster's key may have been replicated since.
-        if (opened.isEmpty()) opened = open(stored, others());
+        if (opened.isEmpty()) opened = open(stored, allStoredKeys());
         if (opened.isPresent()) return opened.get();
         throw new IOException("the object was encrypted with a key that matches neither s3.sse in security.toml nor " + FILE);
     }
@@ -99,7 +99,7 @@ final class ServerKeys {
             try {
                 return Optional.of(Aes.open(named(key, stored.fields().getOrDefault("keyId", "")), stored.bytes("nonce"),
                         stored.bytes("encryptedDEK"), stored.associated()));
-            } catch (GeneralSecurityException | IllegalArgumentException another) {
+            } catch (GeneralSecurityException | IllegalArgumentException wrongKey) {
                 // Try the next key.
             }
         }
@@ -117,7 +117,7 @@ final class ServerKeys {
         if (!source.key().isEmpty()) found.add(hex(source.key(), "s3.sse.kek"));
         if (!source.text().isEmpty()) found.add(derived(source.text(), new byte[0], "seaweedfs-sse-s3-kek"));
         stored().ifPresent(found::add);
-        if (found.isEmpty() && creates) found.add(created());
+        if (found.isEmpty() && creates) found.add(createKey());
         keys = found;
         return found;
     }
@@ -128,15 +128,15 @@ final class ServerKeys {
     }
 
     /** Returns all keys currently in the filer, including replaced ones. */
-    private List<byte[]> others() throws IOException {
+    private List<byte[]> allStoredKeys() throws IOException {
         List<Entry> all = new ArrayList<>();
         files.find(FILE).ifPresent(all::add);
-        files.list(OTHERS, NameRange.ALL, all::add);
+        files.list(EXTRA_KEYS_DIRECTORY, NameRange.ALL, all::add);
         List<byte[]> found = new ArrayList<>();
         for (Entry file : all) {
             try {
                 found.add(in(file));
-            } catch (IOException closed) {
+            } catch (IOException locked) {
                 // This key needs another cluster's passphrase. The caller reports it if no key matches.
             }
         }
@@ -152,8 +152,8 @@ final class ServerKeys {
         if (source.passphrase().isEmpty()) throw new IOException(FILE + " is passphrase-protected; set s3.sse.kek.passphrase in security.toml");
         try {
             return unwrapped(Base64.getDecoder().decode(text));
-        } catch (GeneralSecurityException | IllegalArgumentException wrong) {
-            throw new IOException("s3.sse.kek.passphrase does not decrypt " + FILE, wrong);
+        } catch (GeneralSecurityException | IllegalArgumentException invalid) {
+            throw new IOException("s3.sse.kek.passphrase does not decrypt " + FILE, invalid);
         }
     }
 
@@ -164,33 +164,33 @@ final class ServerKeys {
         if (wrapped.length <= sealed) throw new IllegalArgumentException("wrapped key is too short: " + wrapped.length + " bytes");
         byte[] salt = hasSalt ? Arrays.copyOfRange(wrapped, WRAPPED.length, nonce) : OLD_SALT;
         return Aes.open(derived(source.passphrase(), salt, "kek-wrapping"),
-                Arrays.copyOfRange(wrapped, nonce, sealed), Arrays.copyOfRange(wrapped, sealed, wrapped.length), NOTHING);
+                Arrays.copyOfRange(wrapped, nonce, sealed), Arrays.copyOfRange(wrapped, sealed, wrapped.length), NO_ASSOCIATED_DATA);
     }
 
     private static long size(Entry file) {
         return Math.max(EntryContent.size(file), file.getContent().size());
     }
 
-    private byte[] created() throws IOException {
+    private byte[] createKey() throws IOException {
         byte[] key = bytes(Aes.KEY_BYTES);
         String text = source.passphrase().isEmpty() ? HexFormat.of().formatHex(key) : wrapped(key);
         long now = clock.instant().getEpochSecond();
         Entry file = Entry.newBuilder()
                 .setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(FILE_MODE))
                 .setContent(ByteString.copyFromUtf8(text)).build();
-        boolean isMine = files.change(List.of(FILE), changes -> {
+        boolean isCreated = files.change(List.of(FILE), changes -> {
             // Another gateway may have created one concurrently.
             boolean isMissing = changes.find(FILE).isEmpty();
             if (isMissing) changes.put(FILE, file);
             return isMissing;
         });
-        return isMine ? key : stored().orElseThrow(() -> new IOException(FILE + " no longer exists"));
+        return isCreated ? key : stored().orElseThrow(() -> new IOException(FILE + " no longer exists"));
     }
 
     private String wrapped(byte[] key) {
         byte[] salt = bytes(SALT_BYTES);
         byte[] nonce = bytes(Aes.NONCE_BYTES);
-        byte[] sealed = Aes.seal(derived(source.passphrase(), salt, "kek-wrapping"), nonce, key, NOTHING);
+        byte[] sealed = Aes.seal(derived(source.passphrase(), salt, "kek-wrapping"), nonce, key, NO_ASSOCIATED_DATA);
         byte[] all = Arrays.copyOf(WRAPPED, WRAPPED.length + SALT_BYTES + Aes.NONCE_BYTES + sealed.length);
         System.arraycopy(salt, 0, all, WRAPPED.length, SALT_BYTES);
         System.arraycopy(nonce, 0, all, WRAPPED.length + SALT_BYTES, Aes.NONCE_BYTES);

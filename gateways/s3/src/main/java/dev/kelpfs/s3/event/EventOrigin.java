@@ -59,7 +59,7 @@ public record EventOrigin(EventType type, String request, String address, String
         return Optional.empty();
     }
 
-    Entry noteIn(Entry entry) {
+    Entry recordIn(Entry entry) {
         // Only the last field may contain spaces.
         return entry.toBuilder()
                 .putExtended(ATTRIBUTE, ByteString.copyFromUtf8(String.join(" ", type.text(), request, address, user))).build();

@@ -37,7 +37,7 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
         /** Matches every key. */
         public static final Filter ALL = new Filter("", "");
 
-        public boolean fits(String key) {
+        public boolean matches(String key) {
             return key.startsWith(prefix) && key.endsWith(suffix);
         }
 
@@ -63,7 +63,7 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
 
     /** Returns whether this rule matches an event. */
     public boolean wants(EventType type, String key) {
-        return events.stream().anyMatch(type::isIn) && filter.fits(key);
+        return events.stream().anyMatch(type::matches) && filter.matches(key);
     }
 
     /** Returns whether some event would be sent to the same target twice. */
@@ -71,7 +71,7 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
         return TargetArn.parse(arn).map(TargetArn::id).equals(TargetArn.parse(other.arn).map(TargetArn::id))
                 && filter.overlaps(other.filter)
                 && Arrays.stream(EventType.values()).anyMatch(type ->
-                        events.stream().anyMatch(type::isIn) && other.events.stream().anyMatch(type::isIn));
+                        events.stream().anyMatch(type::matches) && other.events.stream().anyMatch(type::matches));
     }
 
     void write(XmlWriter xml) {

@@ -21,11 +21,11 @@ import java.util.Set;
 public final class EventRules {
     /** The document's root element. */
     public static final String ROOT = "NotificationConfiguration";
-    private static final String READS = "s3:ObjectAccessed:";
-    private static final List<String> NEVER = List.of(READS, "s3:BucketCreated:", "s3:BucketRemoved:", "s3:ObjectRestore:",
+    private static final String ACCESS_EVENT_PREFIX = "s3:ObjectAccessed:";
+    private static final List<String> UNSUPPORTED_PREFIXES = List.of(ACCESS_EVENT_PREFIX, "s3:BucketCreated:", "s3:BucketRemoved:", "s3:ObjectRestore:",
             "s3:ObjectTransition:", "s3:Replication:", "s3:Scanner:");
-    private static final int MOST_RULES = 100;
-    private static final int MOST_KEY_BYTES = 1024;
+    private static final int MAX_RULES = 100;
+    private static final int MAX_KEY_BYTES = 1024;
 
     private EventRules() {}
 
@@ -49,13 +49,13 @@ public final class EventRules {
         for (Form form : Form.values()) {
             for (XmlElement element : root.children(form.element)) rules.add(rule(form, element));
         }
-        if (rules.size() > MOST_RULES) throw wrong("a bucket can have at most " + MOST_RULES + " rules, got " + rules.size());
+        if (rules.size() > MAX_RULES) throw invalid("a bucket can have at most " + MAX_RULES + " rules, got " + rules.size());
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < rules.size(); i++) {
             EventRule rule = rules.get(i);
-            if (!ids.add(rule.id())) throw wrong("Same ID used for multiple configurations: " + rule.id());
+            if (!ids.add(rule.id())) throw invalid("Same ID used for multiple configurations: " + rule.id());
             for (EventRule other : rules.subList(0, i)) {
-                if (rule.overlaps(other)) throw wrong("Configurations overlap: " + other.id() + " and " + rule.id() + " send the same events for the same keys to the same target");
+                if (rule.overlaps(other)) throw invalid("Configurations overlap: " + other.id() + " and " + rule.id() + " send the same events for the same keys to the same target");
             }
         }
         return rules;
@@ -69,7 +69,7 @@ public final class EventRules {
      */
     public static EventRule ofListener(List<String> events, Filter filter) {
         for (String event : events) {
-            if (!EventType.isKnown(event) && NEVER.stream().noneMatch(event::startsWith)) throw unknown(event);
+            if (!EventType.isKnown(event) && UNSUPPORTED_PREFIXES.stream().noneMatch(event::startsWith)) throw unknown(event);
         }
         if (events.stream().noneMatch(EventType::isKnown)) throw unknown(events.getFirst());
         return new EventRule("", Form.QUEUE, "", events, filter);
@@ -87,13 +87,13 @@ public final class EventRules {
         Filter filter = filter(element);
         String id = element.text("Id");
         // Tools compare what they read back with what they sent, so a generated ID must be stable.
-        String made = HexFormat.of().formatHex(Md5.of((arn + events + filter).getBytes(StandardCharsets.UTF_8)));
-        return new EventRule(id.isEmpty() ? made : id, form, arn, events, filter);
+        String generatedId = HexFormat.of().formatHex(Md5.of((arn + events + filter).getBytes(StandardCharsets.UTF_8)));
+        return new EventRule(id.isEmpty() ? generatedId : id, form, arn, events, filter);
     }
 
     private static S3Exception unknown(String event) {
-        return wrong("The event '" + event + "' is not supported for notifications"
-                + (event.startsWith(READS) ? ": reads emit no events; use the audit log or the access log" : ""));
+        return invalid("The event '" + event + "' is not supported for notifications"
+                + (event.startsWith(ACCESS_EVENT_PREFIX) ? ": reads emit no events; use the audit log or the access log" : ""));
     }
 
     private static Filter filter(XmlElement element) {
@@ -105,20 +105,20 @@ public final class EventRules {
         for (XmlElement rule : rules) {
             String name = rule.text("Name").toLowerCase(Locale.ROOT);
             String value = rule.child("Value").map(XmlElement::exactText).orElse("");
-            if (!seen.add(name)) throw wrong("Cannot specify more than one " + name + " rule in a filter.");
-            if (value.getBytes(StandardCharsets.UTF_8).length > MOST_KEY_BYTES) {
-                throw wrong("a filter value is limited to " + MOST_KEY_BYTES + " bytes, the maximum key length");
+            if (!seen.add(name)) throw invalid("Cannot specify more than one " + name + " rule in a filter.");
+            if (value.getBytes(StandardCharsets.UTF_8).length > MAX_KEY_BYTES) {
+                throw invalid("a filter value is limited to " + MAX_KEY_BYTES + " bytes, the maximum key length");
             }
             switch (name) {
                 case "prefix" -> prefix = value;
                 case "suffix" -> suffix = value;
-                default -> throw wrong("filter rule name must be either prefix or suffix, got " + rule.text("Name"));
+                default -> throw invalid("filter rule name must be either prefix or suffix, got " + rule.text("Name"));
             }
         }
         return new Filter(prefix, suffix);
     }
 
-    private static S3Exception wrong(String message) {
+    private static S3Exception invalid(String message) {
         return S3Error.INVALID_ARGUMENT.failure(message);
     }
 

@@ -40,13 +40,13 @@ public enum EventType {
     }
 
     /** Returns whether this type matches an event name in a rule, such as {@code s3:ObjectCreated:*}. */
-    public boolean isIn(String name) {
+    public boolean matches(String name) {
         return name.equals(ruleName()) || name.equals(SERVICE + text.substring(0, text.indexOf(':')) + ":*");
     }
 
     /** Returns whether a name matches any supported event type. */
     static boolean isKnown(String name) {
-        return Arrays.stream(values()).anyMatch(type -> type.isIn(name));
+        return Arrays.stream(values()).anyMatch(type -> type.matches(name));
     }
 
     boolean isCreation() {
@@ -54,7 +54,7 @@ public enum EventType {
     }
 
     /** Returns whether this event leaves the object's content unchanged. */
-    boolean isOfAttributes() {
+    boolean isMetadataOnly() {
         return this == NEW_TAGS || this == NO_TAGS || this == ACL;
     }
 

@@ -30,9 +30,9 @@ import java.util.Set;
 public final class ObjectChanges {
     private final String buckets;
     /** The object most recently stamped with the request that is about to delete it, together with that request. */
-    private String noted = "";
+    private String lastStamped = "";
     /** The object whose null version was just replaced by a delete marker, together with the request. */
-    private String marked = "";
+    private String lastMarked = "";
 
     /**
      * Creates a translator.
@@ -71,8 +71,8 @@ public final class ObjectChanges {
         Map<String, StoredObject> objects = new LinkedHashMap<>();
         int versions = key.lastIndexOf(VersionFolder.SUFFIX + "/");
         if (versions >= 0 && key.startsWith(VersionFolder.fileName(""), key.lastIndexOf('/') + 1)) {
-            String ofAll = key.substring(0, versions);
-            objects.put(ofAll, new StoredObject(ofAll, entry));
+            String objectKey = key.substring(0, versions);
+            objects.put(objectKey, new StoredObject(objectKey, entry));
         } else if (!ObjectTree.isReserved(key)) {
             ObjectTree.at(entry, false).ifPresent(found -> objects.put(key, new StoredObject(key, found)));
             if (EntryMode.isDirectory(entry)) {
@@ -93,18 +93,18 @@ public final class ObjectChanges {
             StoredObject now = after.objects.get(key);
             StoredObject latest = requireNonNull(now == null ? old : now);
             Optional<EventOrigin> cause = now == null && origin.isEmpty()
-                    ? before.origin.filter(found -> noted.equals(id(bucket, key, Optional.of(found)))) : origin;
+                    ? before.origin.filter(found -> lastStamped.equals(id(bucket, key, Optional.of(found)))) : origin;
             String id = id(bucket, key, cause);
             Optional<EventType> type;
             if (now == null) {
-                boolean isReplaced = id.equals(marked) && isNullVersion(latest);
+                boolean isReplaced = id.equals(lastMarked) && isNullVersion(latest);
                 type = isReplaced ? Optional.empty() : removal(cause);
             } else if (old == null || isWritten(old, now, origin)) {
                 type = Optional.of(creation(now, origin));
-                marked = now.isDeleteMarker() && isNullVersion(now) ? id : "";
+                lastMarked = now.isDeleteMarker() && isNullVersion(now) ? id : "";
             } else {
                 type = attributes(old.entry(), now.entry(), origin);
-                noted = id;
+                lastStamped = id;
             }
             type.ifPresent(found -> events.add(new ObjectEvent(found, bucket, latest, nanos, cause)));
         }
@@ -148,8 +148,8 @@ public final class ObjectChanges {
     }
 
     private static Optional<EventType> attributes(Entry old, Entry now, Optional<EventOrigin> origin) {
-        Optional<EventType> asked = origin.map(EventOrigin::type).filter(EventType::isOfAttributes);
-        if (asked.isPresent()) return asked;
+        Optional<EventType> requested = origin.map(EventOrigin::type).filter(EventType::isMetadataOnly);
+        if (requested.isPresent()) return requested;
         Map<String, String> tags = ObjectTags.of(now.getExtendedMap());
         if (!tags.equals(ObjectTags.of(old.getExtendedMap()))) return Optional.of(tags.isEmpty() ? EventType.NO_TAGS : EventType.NEW_TAGS);
         ByteString list = now.getExtendedOrDefault(AccessControlList.ATTRIBUTE, ByteString.EMPTY);

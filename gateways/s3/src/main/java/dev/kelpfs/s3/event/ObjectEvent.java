@@ -39,7 +39,7 @@ public record ObjectEvent(EventType type, String bucket, StoredObject object, lo
     }
 
     /** Like {@link #message}, but for MinIO-style listeners, which expect event names to start with {@code s3:}. */
-    public String heard(Entry settings) {
+    public String listenerMessage(Entry settings) {
         return JsonObject.of(json -> json.raw("Records", JsonText.array(List.of(record(settings, "", type.ruleName())))));
     }
 
@@ -48,22 +48,22 @@ public record ObjectEvent(EventType type, String bucket, StoredObject object, lo
      * https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-content-structure.html.
      */
     private String record(Entry settings, String rule, String name) {
-        String inBucket = JsonObject.of(json -> json.put("name", bucket)
+        String bucketJson = JsonObject.of(json -> json.put("name", bucket)
                 .raw("ownerIdentity", JsonObject.of(owner -> owner.put("principalId", ObjectAttributes.owner(settings))))
                 .put("arn", "arn:aws:s3:::" + bucket));
-        String about = JsonObject.of(json -> json.put("s3SchemaVersion", "1.0").put("configurationId", rule)
-                .raw("bucket", inBucket).raw("object", described()));
+        String s3Json = JsonObject.of(json -> json.put("s3SchemaVersion", "1.0").put("configurationId", rule)
+                .raw("bucket", bucketJson).raw("object", objectJson()));
         return JsonObject.of(json -> json.put("eventVersion", VERSION).put("eventSource", "aws:s3")
                 .put("awsRegion", BucketConfiguration.region(settings))
                 .put("eventTime", XmlResponses.time(Instant.EPOCH.plusNanos(nanos))).put("eventName", name)
                 .raw("userIdentity", JsonObject.of(user -> user.put("principalId", origin.map(EventOrigin::user).orElse(""))))
                 .raw("requestParameters", JsonObject.of(sent -> sent.put("sourceIPAddress", origin.map(EventOrigin::address).orElse(""))))
-                .raw("responseElements", JsonObject.of(answer ->
-                        answer.put("x-amz-request-id", origin.map(EventOrigin::request).orElse("")).put("x-amz-id-2", "")))
-                .raw("s3", about));
+                .raw("responseElements", JsonObject.of(response ->
+                        response.put("x-amz-request-id", origin.map(EventOrigin::request).orElse("")).put("x-amz-id-2", "")))
+                .raw("s3", s3Json));
     }
 
-    private String described() {
+    private String objectJson() {
         return JsonObject.of(json -> {
             json.put("key", UriEncoding.encode(key(), true).replace("%20", "+"));
             if (!type.isRemoval() && !object.isDeleteMarker()) json.put("size", object.bytes()).put("eTag", object.etag());

@@ -24,10 +24,10 @@ public final class OriginFileTree extends ForwardingFileTree {
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         Optional<EventOrigin> origin = EventOrigin.current();
         if (origin.isEmpty()) return super.change(paths, step);
-        return super.change(paths, changes -> step.run(new Noting(changes, origin.get())));
+        return super.change(paths, changes -> step.run(new StampingChanges(changes, origin.get())));
     }
 
-    private boolean tells(EntryPath path) throws IOException {
+    private boolean hasNotifications(EntryPath path) throws IOException {
         if (!path.isBelow(buckets()) || path.isIn(buckets())) return false;
         String rest = path.toString().substring(buckets().toString().length() + 1);
         EntryPath directory = buckets().child(rest.substring(0, rest.indexOf('/')));
@@ -36,11 +36,11 @@ public final class OriginFileTree extends ForwardingFileTree {
         return bucket.isPresent() && bucket.get().containsExtended(EventRule.ATTRIBUTE);
     }
 
-    private final class Noting implements Changes {
+    private final class StampingChanges implements Changes {
         private final Changes changes;
         private final EventOrigin origin;
 
-        Noting(Changes changes, EventOrigin origin) {
+        StampingChanges(Changes changes, EventOrigin origin) {
             this.changes = changes;
             this.origin = origin;
         }
@@ -57,8 +57,8 @@ public final class OriginFileTree extends ForwardingFileTree {
 
         @Override
         public void put(EntryPath path, Entry entry) throws IOException {
-            boolean isNoted = !path.name().endsWith(VersionFolder.SUFFIX) && tells(path);
-            changes.put(path, isNoted ? origin.noteIn(entry) : entry);
+            boolean isStamped = !path.name().endsWith(VersionFolder.SUFFIX) && hasNotifications(path);
+            changes.put(path, isStamped ? origin.recordIn(entry) : entry);
         }
 
         @Override
@@ -68,20 +68,20 @@ public final class OriginFileTree extends ForwardingFileTree {
 
         @Override
         public void delete(EntryPath path) throws IOException {
-            noteDeletion(path);
+            stampDeletion(path);
             changes.delete(path);
         }
 
         @Override
         public void deleteKeepingData(EntryPath path) throws IOException {
-            noteDeletion(path);
+            stampDeletion(path);
             changes.deleteKeepingData(path);
         }
 
-        private void noteDeletion(EntryPath path) throws IOException {
-            if (!tells(path)) return;
+        private void stampDeletion(EntryPath path) throws IOException {
+            if (!hasNotifications(path)) return;
             Optional<Entry> file = changes.find(path).filter(entry -> !EntryMode.isDirectory(entry));
-            if (file.isPresent()) changes.putUnfinished(path, origin.noteIn(file.get()));
+            if (file.isPresent()) changes.putUnfinished(path, origin.recordIn(file.get()));
         }
     }
 }

@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
  * @param kind the target type, such as {@code webhook}; empty if the ARN does not include it
  */
 public record TargetArn(String id, String kind) {
-    private static final Pattern OF_MINIO = Pattern.compile("arn:minio:sqs:[^:]*:([^:]+):([^:]+)");
-    private static final Pattern OF_AWS = Pattern.compile("arn:aws:(?:sqs|sns):[^:]*:[^:]*:([^:]+)");
+    private static final Pattern MINIO_ARN = Pattern.compile("arn:minio:sqs:[^:]*:([^:]+):([^:]+)");
+    private static final Pattern AWS_ARN = Pattern.compile("arn:aws:(?:sqs|sns):[^:]*:[^:]*:([^:]+)");
 
     /** Parses an ARN; returns empty if it cannot denote a target. */
     public static Optional<TargetArn> parse(String arn) {
-        Matcher known = OF_MINIO.matcher(arn);
-        if (known.matches()) return Optional.of(new TargetArn(known.group(1), known.group(2)));
-        Matcher other = OF_AWS.matcher(arn);
-        return other.matches() ? Optional.of(new TargetArn(other.group(1), "")) : Optional.empty();
+        Matcher minio = MINIO_ARN.matcher(arn);
+        if (minio.matches()) return Optional.of(new TargetArn(minio.group(1), minio.group(2)));
+        Matcher aws = AWS_ARN.matcher(arn);
+        return aws.matches() ? Optional.of(new TargetArn(aws.group(1), "")) : Optional.empty();
     }
 }

@@ -7,14 +7,14 @@ import java.io.InputStream;
 
 /** Enforces size limits on an uploaded file. If they are violated, a read fails and nothing is stored. */
 final class BoundedStream extends FilterInputStream {
-    private final long least;
-    private final long most;
+    private final long minBytes;
+    private final long maxBytes;
     private long bytes;
 
-    BoundedStream(InputStream content, long least, long most) {
+    BoundedStream(InputStream content, long minBytes, long maxBytes) {
         super(content);
-        this.least = least;
-        this.most = most;
+        this.minBytes = minBytes;
+        this.maxBytes = maxBytes;
     }
 
     @Override
@@ -26,14 +26,14 @@ final class BoundedStream extends FilterInputStream {
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
         int count = super.read(target, offset, length);
-        if (count < 0 && bytes < least) {
-            throw S3Error.ENTITY_TOO_SMALL.failure("the POST policy requires at least " + least + " bytes")
-                    .with("ProposedSize", bytes).with("MinSizeAllowed", least);
+        if (count < 0 && bytes < minBytes) {
+            throw S3Error.ENTITY_TOO_SMALL.failure("the POST policy requires at least " + minBytes + " bytes")
+                    .with("ProposedSize", bytes).with("MinSizeAllowed", minBytes);
         }
         bytes += Math.max(0, count);
-        if (bytes > most) {
-            throw S3Error.ENTITY_TOO_LARGE.failure("the POST policy allows at most " + most + " bytes")
-                    .with("ProposedSize", bytes).with("MaxSizeAllowed", most);
+        if (bytes > maxBytes) {
+            throw S3Error.ENTITY_TOO_LARGE.failure("the POST policy allows at most " + maxBytes + " bytes")
+                    .with("ProposedSize", bytes).with("MaxSizeAllowed", maxBytes);
         }
         return count;
     }

@@ -25,7 +25,7 @@ import java.util.Set;
  * @param content the file's content
  */
 record FormFields(Map<String, String> values, String fileName, InputStream content) {
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_FIELD_BYTES = 1 << 20;
     private static final String FILE = "file";
 
     static FormFields read(Request request) throws IOException {
@@ -43,9 +43,9 @@ record FormFields(Map<String, String> values, String fileName, InputStream conte
             String name = part.get().name().orElse("").toLowerCase(Locale.ROOT);
             InputStream content = new BodyInputStream(parts);
             if (name.equals(FILE)) return new FormFields(values, part.get().fileName().orElse(""), content);
-            byte[] value = content.readNBytes(MOST_BYTES - bytes + 1);
+            byte[] value = content.readNBytes(MAX_FIELD_BYTES - bytes + 1);
             bytes += value.length;
-            if (bytes > MOST_BYTES) throw S3Error.INVALID_REQUEST.failure("the form fields before the file exceed 1 MiB");
+            if (bytes > MAX_FIELD_BYTES) throw S3Error.INVALID_REQUEST.failure("the form fields before the file exceed 1 MiB");
             values.putIfAbsent(name, new String(value, StandardCharsets.ISO_8859_1));
         }
         throw S3Error.INVALID_ARGUMENT.failure("POST requires exactly one file upload per request.");

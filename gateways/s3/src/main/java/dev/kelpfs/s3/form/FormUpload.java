@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.Identity;
-import dev.kelpfs.s3.body.SummedStream;
+import dev.kelpfs.s3.body.ChecksumStream;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTags;
@@ -47,7 +47,7 @@ public final class FormUpload {
     /**
      * Accepted fields that are not object headers: the signature fields, and requester pays, which has no effect here.
      */
-    private static final Set<String> OTHERS = Set.of(
+    private static final Set<String> NON_HEADER_FIELDS = Set.of(
             "x-amz-algorithm", "x-amz-credential", "x-amz-date", "x-amz-request-payer", "x-amz-security-token", "x-amz-signature");
 
     private final ObjectWriter writer;
@@ -79,21 +79,21 @@ public final class FormUpload {
         if (signer.isPresent()) {
             PostPolicy policy = PostPolicy.parse(form.raw("policy"));
             policy.require(form, call.bucket(), sentKey, clock.instant());
-            content = new BoundedStream(content, policy.leastBytes(), policy.mostBytes());
+            content = new BoundedStream(content, policy.minBytes(), policy.maxBytes());
         }
         String key = ObjectAddress.key(sentKey);
         HttpHeaders headers = headers(form);
-        Permissions permissions = access.of(call.request(), asked(call.request(), form, headers), call.parameters(), call.body(),
+        Permissions permissions = access.of(call.request(), policyHeaders(call.request(), form, headers), call.parameters(), call.body(),
                 signer.orElse(call.caller()), signer.isEmpty() && call.isAnonymous());
         permissions.require(S3Operation.POST_OBJECT, headers, call.bucket(), key);
         ObjectTree.requireWritable(key);
         Map<String, ByteString> all = attributes.of(headers, signer.orElse(call.caller()), call.bucket());
         String type = form.raw("content-type");
-        SummedStream summed = SummedStream.expecting(content, headers);
+        ChecksumStream checksummed = ChecksumStream.expecting(content, headers);
         StoredObject stored = writer.write(
-                call.address().with(key), summed, -1, type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type,
+                call.address().with(key), checksummed, -1, type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type,
                 encryption.forObject(headers, objects.requireBucket(call.bucket())), () -> {
-                    summed.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(all, sum));
+                    checksummed.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(all, sum));
                     return all;
                 }, current -> { });
         String path = call.request().path().replaceAll("/+$", "") + "/" + key;
@@ -104,11 +104,11 @@ public final class FormUpload {
     /**
      * Returns the headers that policies are evaluated against. The request's own headers have no effect on the object.
      */
-    private static HttpHeaders asked(Request request, FormFields form, HttpHeaders headers) {
-        HttpHeaders asked = headers.copy();
-        for (String name : List.of("user-agent", "referer")) request.header(name).ifPresent(value -> asked.set(name, value));
-        if (!form.raw("x-amz-algorithm").isEmpty()) asked.set("x-amz-algorithm", form.raw("x-amz-algorithm"));
-        return asked;
+    private static HttpHeaders policyHeaders(Request request, FormFields form, HttpHeaders headers) {
+        HttpHeaders policyHeaders = headers.copy();
+        for (String name : List.of("user-agent", "referer")) request.header(name).ifPresent(value -> policyHeaders.set(name, value));
+        if (!form.raw("x-amz-algorithm").isEmpty()) policyHeaders.set("x-amz-algorithm", form.raw("x-amz-algorithm"));
+        return policyHeaders;
     }
 
     /**
@@ -122,7 +122,7 @@ public final class FormUpload {
             form.values().forEach((name, value) -> {
                 boolean isHeader = HEADERS.contains(name) || HEADER_GROUPS.stream().anyMatch(name::startsWith);
                 if (isHeader) headers.set(name, value);
-                else if (name.startsWith("x-amz-") && !OTHERS.contains(name)) {
+                else if (name.startsWith("x-amz-") && !NON_HEADER_FIELDS.contains(name)) {
                     throw S3Error.INVALID_ARGUMENT.failure("field " + name + " is not supported in a form upload; nothing was stored");
                 }
             });
@@ -138,8 +138,8 @@ public final class FormUpload {
                 headers.set("x-amz-tagging", tags.entrySet().stream()
                         .map(tag -> encoded(tag.getKey()) + "=" + encoded(tag.getValue())).collect(Collectors.joining("&")));
             }
-        } catch (IllegalArgumentException wrong) {
-            throw S3Error.INVALID_ARGUMENT.failure("a form field is not a valid header: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw S3Error.INVALID_ARGUMENT.failure("a form field is not a valid header: " + invalid.getMessage());
         }
         return headers;
     }

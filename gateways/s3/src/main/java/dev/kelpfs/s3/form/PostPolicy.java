@@ -23,12 +23,12 @@ import java.util.TreeSet;
  * @param minBytes the minimum file size
  * @param maxBytes the maximum file size
  */
-record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mostBytes) {
+record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxBytes) {
     /** Prefix of the checksum fields. They need no rule, because they only verify the received data. */
     static final String CHECKSUMS = "x-amz-checksum-";
 
     /** Fields that are allowed without a rule. */
-    private static final Set<String> FREE = Set.of("policy", "signature", "awsaccesskeyid", "x-amz-signature", "file");
+    private static final Set<String> EXEMPT_FIELDS = Set.of("policy", "signature", "awsaccesskeyid", "x-amz-signature", "file");
 
     /**
      * Requires a field to have a given value or prefix.
@@ -51,7 +51,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
         try {
             byte[] json = Base64.getMimeDecoder().decode(base64);
             JsonFormat.parser().merge(new String(json, StandardCharsets.UTF_8), document);
-        } catch (InvalidProtocolBufferException | IllegalArgumentException wrong) {
+        } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
             throw invalid("Invalid JSON.");
         }
         Value expiration = document.getFieldsOrDefault("expiration", Value.getDefaultInstance());
@@ -67,7 +67,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
         if (text.isEmpty()) throw invalid("Policy missing expiration.");
         try {
             return Instant.parse(text);
-        } catch (DateTimeParseException otherForm) {
+        } catch (DateTimeParseException malformed) {
             throw invalid("Invalid 'expiration' value: '" + text + "'");
         }
     }
@@ -133,7 +133,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long leastBytes, long mo
         }
         Set<String> extra = new TreeSet<>(form.names());
         extra.add("bucket");
-        extra.removeIf(name -> FREE.contains(name) || name.startsWith("x-ignore-") || name.startsWith(CHECKSUMS)
+        extra.removeIf(name -> EXEMPT_FIELDS.contains(name) || name.startsWith("x-ignore-") || name.startsWith(CHECKSUMS)
                 || rules.stream().anyMatch(rule -> rule.field.equals(name)));
         if (!extra.isEmpty()) throw denied("Extra input fields: " + String.join(", ", extra));
     }

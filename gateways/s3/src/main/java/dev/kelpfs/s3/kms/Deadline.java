@@ -15,7 +15,7 @@ record Deadline(Ticker ticker, long endNanos) {
      *
      * @throws HttpTimeoutException if the deadline has passed
      */
-    Duration left() throws HttpTimeoutException {
+    Duration remaining() throws HttpTimeoutException {
         long nanos = endNanos - ticker.nanos();
         if (nanos <= 0) throw new HttpTimeoutException("timed out");
         return Duration.ofNanos(nanos);

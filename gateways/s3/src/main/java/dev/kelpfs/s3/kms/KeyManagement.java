@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class KeyManagement implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyManagement.class);
     private static final int KEY_BYTES = 32;
-    private static final int CALLS = 32;
-    private static final Duration PACE = Duration.ofSeconds(30);
+    private static final int MAX_CONCURRENT_CALLS = 32;
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
     /** How long a shared key is used before checking again that it has not been deleted. */
-    private static final Duration CONFIRMED = Duration.ofSeconds(2);
+    private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(2);
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
@@ -39,12 +39,12 @@ public final class KeyManagement implements AutoCloseable {
     private final Ticker ticker;
     private final KmsConnection connection;
     private final KmsLogin login;
-    private final Semaphore calls = new Semaphore(CALLS, true);
+    private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS, true);
     /** Unwrapped keys, by ciphertext. */
-    private final RecentKeys<byte[]> opened;
-    private final RecentKeys<SharedKey> ofBuckets;
+    private final KeyCache<byte[]> unwrapped;
+    private final KeyCache<SharedKey> bucketKeys;
     private final PeriodicTask renewal;
-    private volatile boolean isAway;
+    private volatile boolean isUnavailable;
 
     /**
      * A data key shared by the objects of a bucket.
@@ -58,10 +58,10 @@ public final class KeyManagement implements AutoCloseable {
         this.ticker = ticker;
         this.connection = new KmsConnection(settings);
         this.login = new KmsLogin(connection, settings.credentials(), ticker);
-        this.opened = new RecentKeys<>(ticker);
-        this.ofBuckets = new RecentKeys<>(ticker);
+        this.unwrapped = new KeyCache<>(ticker);
+        this.bucketKeys = new KeyCache<>(ticker);
         this.renewal = new PeriodicTask("renewing the KMS token",
-                Thread.ofVirtual().name("kelp-kms-renewal").factory(), ticker, PACE, this::renew);
+                Thread.ofVirtual().name("kelp-kms-renewal").factory(), ticker, RENEWAL_INTERVAL, this::renew);
     }
 
     /** Starts the client. Succeeds even if the KMS is currently unreachable. */
@@ -71,7 +71,7 @@ public final class KeyManagement implements AutoCloseable {
             LOG.warn("the connection to the KMS at {} is unencrypted, which exposes object keys to eavesdroppers;" + " use https://",
                     settings.address());
         }
-        started.renewal.startAtOnce();
+        started.renewal.startImmediately();
         return started;
     }
 
@@ -92,19 +92,19 @@ public final class KeyManagement implements AutoCloseable {
     public DataKey create(String name) {
         Response response = call("datakey/plaintext", name, new JsonObject().put("bits", KEY_BYTES * 8));
         DataKey key = new DataKey(key(response), wrapped(name, response));
-        opened.keep(key.wrapped().ciphertext(), key.bytes());
+        unwrapped.put(key.wrapped().ciphertext(), key.bytes());
         return key;
     }
 
     /** Like {@link #create}, but returns a key that all objects of a bucket share for a few minutes. */
     public DataKey ofBucket(String bucket, String name) {
-        Optional<SharedKey> known = ofBuckets.find(bucket + "/" + name);
+        Optional<SharedKey> known = bucketKeys.find(bucket + "/" + name);
         if (known.isPresent()) {
             confirm(bucket + "/" + name, known.get());
             return known.get().key;
         }
         DataKey key = create(name);
-        ofBuckets.keep(bucket + "/" + name, new SharedKey(key, new AtomicLong(ticker.nanos())));
+        bucketKeys.put(bucket + "/" + name, new SharedKey(key, new AtomicLong(ticker.nanos())));
         return key;
     }
 
@@ -113,31 +113,31 @@ public final class KeyManagement implements AutoCloseable {
      */
     private void confirm(String name, SharedKey shared) {
         long seen = shared.seen.get();
-        if (ticker.since(seen).compareTo(CONFIRMED) < 0 || !shared.seen.compareAndSet(seen, ticker.nanos())) return;
+        if (ticker.since(seen).compareTo(CONFIRM_INTERVAL) < 0 || !shared.seen.compareAndSet(seen, ticker.nanos())) return;
         WrappedKey wrapped = shared.key.wrapped();
         try {
             key(call("decrypt", wrapped.name(), new JsonObject().put("ciphertext", wrapped.ciphertext())));
-        } catch (S3Exception refused) {
+        } catch (S3Exception rejected) {
             // An unreachable or sealed KMS still has its keys.
-            if (refused.status() == UNAVAILABLE) return;
-            ofBuckets.forget(name);
-            opened.forget(wrapped.ciphertext());
-            throw refused;
+            if (rejected.status() == UNAVAILABLE) return;
+            bucketKeys.remove(name);
+            unwrapped.remove(wrapped.ciphertext());
+            throw rejected;
         }
     }
 
     /** Unwraps a stored key. */
     public byte[] open(WrappedKey key) {
-        Optional<byte[]> known = opened.find(key.ciphertext());
+        Optional<byte[]> known = unwrapped.find(key.ciphertext());
         if (known.isPresent()) return known.get();
         byte[] bytes = key(call("decrypt", key.name(), new JsonObject().put("ciphertext", key.ciphertext())));
-        opened.keep(key.ciphertext(), bytes);
+        unwrapped.put(key.ciphertext(), bytes);
         return bytes;
     }
 
     /** Returns a rewrapper for stored keys. The result is not thread-safe. */
-    public RenewedKeys latestVersions() {
-        return new RenewedKeys(this::rewrap, ticker);
+    public KeyRewrapper latestVersions() {
+        return new KeyRewrapper(this::rewrap, ticker);
     }
 
     private WrappedKey rewrap(WrappedKey key) {
@@ -161,24 +161,24 @@ public final class KeyManagement implements AutoCloseable {
     }
 
     private Response call(String operation, String name, JsonObject body) {
-        MemoryReads.requireWaiting();
+        MemoryReads.requireBlockingAllowed();
         Deadline deadline = Deadline.in(ticker, settings.timeout());
         try {
             // While the KMS is down, fail fast instead of queueing, to keep threads free for other requests.
-            long patience = isAway ? 0 : settings.timeout().toNanos();
-            if (!calls.tryAcquire(patience, TimeUnit.NANOSECONDS)) throw away("too many pending calls", "");
+            long waitNanos = isUnavailable ? 0 : settings.timeout().toNanos();
+            if (!calls.tryAcquire(waitNanos, TimeUnit.NANOSECONDS)) throw unavailable("too many pending calls", "");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw S3Error.SERVICE_UNAVAILABLE.failure();
         }
         try {
             Response response = authorized(settings.mount() + "/" + operation + "/" + name, name, body, deadline);
-            if (!response.isOk()) throw refusal(name, response);
-            if (isAway) LOG.info("the KMS at {} is available again", settings.address());
-            isAway = false;
+            if (!response.isOk()) throw toS3Exception(name, response);
+            if (isUnavailable) LOG.info("the KMS at {} is available again", settings.address());
+            isUnavailable = false;
             return response;
         } catch (IOException failed) {
-            throw away("no response", failed.toString());
+            throw unavailable("no response", failed.toString());
         } finally {
             calls.release();
         }
@@ -189,16 +189,16 @@ public final class KeyManagement implements AutoCloseable {
         Response response = connection.post(path, body, token, deadline);
         if (response.status() == FORBIDDEN && !login.isValid(token, deadline)) {
             // The token has expired.
-            token = login.insteadOf(token, deadline);
+            token = login.replace(token, deadline);
             response = connection.post(path, body, token, deadline);
         }
         if (response.status() != FORBIDDEN || !login.isValid(token, deadline)) return response;
         throw S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist, or this server is not authorized to use it");
     }
 
-    private S3Exception refusal(String name, Response response) {
+    private S3Exception toS3Exception(String name, Response response) {
         String problem = response.problem();
-        if (response.mayPass()) return away(problem, "");
+        if (response.isRetryable()) return unavailable(problem, "");
         if (response.status() != BAD_REQUEST) {
             LOG.error("the KMS at {} rejected a call for key {}: {}", settings.address(), name, problem);
             return S3Error.INTERNAL_ERROR.failure();
@@ -218,23 +218,23 @@ public final class KeyManagement implements AutoCloseable {
      *
      * @param detail extra information for the log only
      */
-    private S3Exception away(String reason, String detail) {
+    private S3Exception unavailable(String reason, String detail) {
         // Log once per outage, not per request.
-        if (!isAway) LOG.warn("the KMS at {} is unavailable: {} {}", settings.address(), reason, detail);
-        isAway = true;
+        if (!isUnavailable) LOG.warn("the KMS at {} is unavailable: {} {}", settings.address(), reason, detail);
+        isUnavailable = true;
         return S3Error.SERVICE_UNAVAILABLE.failure("The key management service is unavailable: " + reason + ". Please try again.");
     }
 
     private void renew() {
-        opened.forgetOld();
-        ofBuckets.forgetOld();
+        unwrapped.evictExpired();
+        bucketKeys.evictExpired();
         settings.connections().files().refresh().forEach(problem -> LOG.error("{}; keeping the previous certificate", problem));
         try {
             login.renew(Deadline.in(ticker, settings.timeout()));
-        } catch (S3Exception refused) {
+        } catch (S3Exception rejected) {
             // Already logged; the next run retries.
         } catch (IOException failed) {
-            if (!renewal.isClosed()) away("no response", failed.toString());
+            if (!renewal.isClosed()) unavailable("no response", failed.toString());
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /** HTTP client for OpenBao or Vault. Thread-safe; each call blocks no longer than its deadline. */
 final class KmsConnection implements AutoCloseable {
-    private static final int MOST_BYTES = 1 << 16;
+    private static final int MAX_RESPONSE_BYTES = 1 << 16;
 
     private final KmsSettings settings;
     private final HttpClient client;
@@ -50,7 +50,7 @@ final class KmsConnection implements AutoCloseable {
         }
 
         /** Returns whether the KMS is sealed, starting or busy, so that a retry may succeed. */
-        boolean mayPass() {
+        boolean isRetryable() {
             return status >= 500 || status == 429;
         }
 
@@ -92,8 +92,8 @@ final class KmsConnection implements AutoCloseable {
     private Response send(HttpRequest.Builder request, Deadline deadline) throws IOException {
         try {
             return sendOnce(request, deadline);
-        } catch (ConnectException | HttpTimeoutException | InterruptedIOException away) {
-            throw away;
+        } catch (ConnectException | HttpTimeoutException | InterruptedIOException unreachable) {
+            throw unreachable;
         } catch (IOException broken) {
             // A pooled connection breaks when the server restarts, and it may already be back up.
             return sendOnce(request, deadline);
@@ -101,14 +101,14 @@ final class KmsConnection implements AutoCloseable {
     }
 
     private Response sendOnce(HttpRequest.Builder request, Deadline deadline) throws IOException {
-        Duration left = deadline.left();
+        Duration remaining = deadline.remaining();
         // The HTTP client's own timeout does not cover the body.
         CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(
-                request.timeout(left).build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
+                request.timeout(remaining).build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
-            HttpResponse<byte[]> done = response.get(left.toNanos(), TimeUnit.NANOSECONDS);
+            HttpResponse<byte[]> done = response.get(remaining.toNanos(), TimeUnit.NANOSECONDS);
             return new Response(done.statusCode(), document(done.body()));
-        } catch (TimeoutException silent) {
+        } catch (TimeoutException timeout) {
             throw new HttpTimeoutException("timed out");
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof IOException known) throw known;
@@ -125,7 +125,7 @@ final class KmsConnection implements AutoCloseable {
         Struct.Builder document = Struct.newBuilder();
         try {
             if (body.length > 0) JsonFormat.parser().merge(new String(body, UTF_8), document);
-        } catch (InvalidProtocolBufferException otherText) {
+        } catch (InvalidProtocolBufferException malformed) {
             // Probably from a proxy; the status is sufficient.
             return Struct.getDefaultInstance();
         }

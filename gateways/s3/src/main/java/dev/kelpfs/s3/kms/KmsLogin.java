@@ -20,7 +20,7 @@ final class KmsLogin {
     private static final Logger LOG = LoggerFactory.getLogger(KmsLogin.class);
     private static final int FORBIDDEN = 403;
     /** Lease assumed for a token that reports no expiry. */
-    private static final long LONG_LEASE_SECONDS = Duration.ofHours(2).toSeconds();
+    private static final long DEFAULT_LEASE_SECONDS = Duration.ofHours(2).toSeconds();
 
     private final KmsConnection connection;
     private final Credentials credentials;
@@ -43,7 +43,7 @@ final class KmsLogin {
 
     private String locked(Deadline deadline, Step step) throws IOException {
         try {
-            if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) throw new IOException("timed out waiting for a concurrent login");
+            if (!lock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) throw new IOException("timed out waiting for a concurrent login");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -64,9 +64,9 @@ final class KmsLogin {
     }
 
     /** Returns a replacement for a rejected token, or the same token if there is no other. */
-    String insteadOf(String refused, Deadline deadline) throws IOException {
+    String replace(String rejected, Deadline deadline) throws IOException {
         return locked(deadline, () -> {
-            if (token.equals(refused)) logIn(deadline);
+            if (token.equals(rejected)) logIn(deadline);
         });
     }
 
@@ -80,7 +80,7 @@ final class KmsLogin {
         }
         Response response = connection.post("auth/approle/login",
                 new JsonObject().put("role_id", credentials.role()).put("secret_id", secret), "", deadline);
-        if (response.mayPass()) throw new IOException("login failed: " + response.problem());
+        if (response.isRetryable()) throw new IOException("login failed: " + response.problem());
         if (!response.isOk()) {
             LOG.error("the KMS rejected the login with role_id and secret_id: {}", response.problem());
             throw S3Error.INTERNAL_ERROR.failure();
@@ -92,7 +92,7 @@ final class KmsLogin {
     /** Schedules renewal halfway through the lease, which leaves time to retry. */
     private void renewAfter(Struct lease) {
         long seconds = (long) lease.getFieldsOrDefault("lease_duration", Value.getDefaultInstance()).getNumberValue();
-        renewalNanos = ticker.nanos() + TimeUnit.SECONDS.toNanos(seconds > 0 ? seconds : LONG_LEASE_SECONDS) / 2;
+        renewalNanos = ticker.nanos() + TimeUnit.SECONDS.toNanos(seconds > 0 ? seconds : DEFAULT_LEASE_SECONDS) / 2;
     }
 
     /** Renews the token if that is due, and picks up a new token from its file. */
@@ -104,7 +104,7 @@ final class KmsLogin {
             Response response = connection.post("auth/token/renew-self", new JsonObject(), token, deadline);
             if (response.isOk()) {
                 renewAfter(response.part("auth"));
-            } else if (response.mayPass()) {
+            } else if (response.isRetryable()) {
                 throw new IOException("token renewal failed: " + response.problem());
             } else if (!credentials.role().isEmpty()) {
                 logIn(deadline);

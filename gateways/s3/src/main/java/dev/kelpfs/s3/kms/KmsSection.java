@@ -31,8 +31,8 @@ public final class KmsSection {
         Struct.Builder document = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(identities, document);
-        } catch (InvalidProtocolBufferException otherText) {
-            throw new ConfigurationException("invalid JSON: " + otherText.getMessage(), otherText);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new ConfigurationException("invalid JSON: " + malformed.getMessage(), malformed);
         }
         Struct section = document.getFieldsOrDefault(NAME, Value.getDefaultInstance()).getStructValue();
         if (section.getFieldsOrDefault("buckets", Value.getDefaultInstance()).getStructValue().getFieldsCount() > 0) {

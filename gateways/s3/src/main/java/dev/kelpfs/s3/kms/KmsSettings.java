@@ -37,7 +37,7 @@ public record KmsSettings(
                     KnownKey.read("kms.providers.*", "type", "address", "transit_path", "default_key", "token", "token_file", "role_id",
                             "secret_id", "secret_id_file", "ca_cert", "client_cert", "client_key", "tls_skip_verify", "request_timeout"),
                     KnownKey.ignored(Set.of("s3"), "kms.providers.*", "cache_enabled", "cache_ttl", "max_cache_size"),
-                    KnownKey.refused(Set.of("s3"), "kms.buckets.*", "provider"))
+                    KnownKey.rejected(Set.of("s3"), "kms.buckets.*", "provider"))
             .flatMap(List::stream).toList();
 
     private static final String PROVIDERS = "kms.providers.";
@@ -45,7 +45,7 @@ public record KmsSettings(
     /** Provider type for keys derived from the server key. */
     private static final String SERVER = "server";
     private static final Set<String> TRANSIT = Set.of("transit", "openbao", "vault");
-    private static final int MOST_SECONDS = 60;
+    private static final int MAX_TIMEOUT_SECONDS = 60;
 
     /** Reads a secret from a file that may be rotated at any time. */
     @FunctionalInterface
@@ -92,8 +92,8 @@ public record KmsSettings(
             throw new ConfigurationException(section + "default_key must be a key name, got \"" + key + "\"");
         }
         long seconds = configuration.integer(section + "request_timeout", 5);
-        if (seconds < 1 || seconds > MOST_SECONDS) {
-            throw new ConfigurationException(section + "request_timeout must be from 1 to " + MOST_SECONDS + " seconds, got " + seconds);
+        if (seconds < 1 || seconds > MAX_TIMEOUT_SECONDS) {
+            throw new ConfigurationException(section + "request_timeout must be from 1 to " + MAX_TIMEOUT_SECONDS + " seconds, got " + seconds);
         }
         return Optional.of(new KmsSettings(address, mount, key, credentials(configuration, section, files),
                 connections(configuration, section, address, files), Duration.ofSeconds(seconds)));
@@ -117,10 +117,10 @@ public record KmsSettings(
         String text = configuration.text(section + "address", "");
         try {
             URI address = new URI(text);
-            boolean isPossible = Set.of("http", "https").contains(String.valueOf(address.getScheme())) && address.getHost() != null
+            boolean isValid = Set.of("http", "https").contains(String.valueOf(address.getScheme())) && address.getHost() != null
                     && address.getRawQuery() == null && address.getRawFragment() == null;
-            if (isPossible) return new URI(text.replaceAll("/+$", ""));
-        } catch (URISyntaxException wrong) {
+            if (isValid) return new URI(text.replaceAll("/+$", ""));
+        } catch (URISyntaxException malformed) {
             // Reported below.
         }
         throw new ConfigurationException(section + "address must be a URL such as https://bao.example.com:8200, got \"" + text + "\"");

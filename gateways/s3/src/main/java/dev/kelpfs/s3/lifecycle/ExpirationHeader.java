@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class ExpirationHeader {
     private static final Logger LOG = LoggerFactory.getLogger(ExpirationHeader.class);
-    private static final int MOST_DOCUMENTS = 1000;
+    private static final int MAX_CACHED_DOCUMENTS = 1000;
     private static final int FIRST_REDIRECTION = 300;
     /** Dates in headers have four-digit years. */
-    private static final Instant END_OF_DATES = Instant.parse("+10000-01-01T00:00:00Z");
+    private static final Instant MAX_DATE = Instant.parse("+10000-01-01T00:00:00Z");
 
     private final ObjectTree objects;
     /** Cache of parsed rules, keyed by document. */
-    private final Map<ByteString, List<LifecycleRule>> known = new ConcurrentHashMap<>();
+    private final Map<ByteString, List<LifecycleRule>> cache = new ConcurrentHashMap<>();
 
     public ExpirationHeader(ObjectTree objects) {
         this.objects = objects;
@@ -64,11 +64,11 @@ public final class ExpirationHeader {
     }
 
     private List<LifecycleRule> rules(ByteString document) {
-        if (known.size() >= MOST_DOCUMENTS) known.clear();
-        return known.computeIfAbsent(document, unknown -> {
+        if (cache.size() >= MAX_CACHED_DOCUMENTS) cache.clear();
+        return cache.computeIfAbsent(document, unknown -> {
             try {
                 return LifecycleRules.ofStored(unknown.toByteArray());
-            } catch (S3Exception wrong) {
+            } catch (S3Exception invalid) {
                 // Invalid rules expire nothing, and every lifecycle run logs the problem.
                 return List.of();
             }
@@ -77,7 +77,7 @@ public final class ExpirationHeader {
 
     /** Returns the header value for the rule that expires the object first. */
     private static Optional<String> describe(List<LifecycleRule> rules, StoredObject object) {
-        Instant first = END_OF_DATES;
+        Instant first = MAX_DATE;
         String value = "";
         for (LifecycleRule rule : rules) {
             Instant end = rule.expiry(object).orElse(Instant.MAX);

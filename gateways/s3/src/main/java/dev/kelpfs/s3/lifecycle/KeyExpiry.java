@@ -71,7 +71,7 @@ final class KeyExpiry {
             boolean isExpired = isLatest ? isExpired(version) : rules.stream().anyMatch(rule -> rule.expires(version, since, older, now));
             if (!isExpired && !version.isDeleteMarker()) {
                 rules.stream().flatMap(rule -> rule.storageClass(version, isLatest, since, isLatest ? 0 : older, now).stream())
-                        .filter(wanted -> Transition.isColder(wanted, version.storageClass()))
+                        .filter(target -> Transition.isColder(target, version.storageClass()))
                         .reduce((one, other) -> Transition.isColder(other, one) ? other : one)
                         .ifPresent(coldest -> moves.add(new Move(version.versionId(), version.modifiedSeconds(), coldest)));
             }
@@ -118,12 +118,12 @@ final class KeyExpiry {
     }
 
     /** Changes a version's storage class, unless it has since been overwritten. */
-    private void move(String key, Move wanted) throws IOException {
+    private void move(String key, Move target) throws IOException {
         change(key, changes -> {
-            Optional<StoredObject> version = objects.find(changes, at(key), wanted.id);
-            boolean isSame = version.filter(each -> each.modifiedSeconds() == wanted.writtenSeconds
-                    && Transition.isColder(wanted.storageClass, each.storageClass())).isPresent();
-            if (isSame) objects.putStorageClass(changes, bucket, version.get(), wanted.storageClass);
+            Optional<StoredObject> version = objects.find(changes, at(key), target.id);
+            boolean isSame = version.filter(each -> each.modifiedSeconds() == target.writtenSeconds
+                    && Transition.isColder(target.storageClass, each.storageClass())).isPresent();
+            if (isSame) objects.putStorageClass(changes, bucket, version.get(), target.storageClass);
             return isSame;
         });
     }

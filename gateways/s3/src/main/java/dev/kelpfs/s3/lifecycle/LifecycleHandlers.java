@@ -14,7 +14,7 @@ import java.util.List;
 public final class LifecycleHandlers {
     /** The extended attribute that holds the rules as an XML document. */
     static final String ATTRIBUTE = "s3-bucket-lifecycle-configuration-xml";
-    private static final String LEAST_SIZE = "x-amz-transition-default-minimum-object-size";
+    private static final String MIN_SIZE_HEADER = "x-amz-transition-default-minimum-object-size";
     /** Small objects never transition, whatever the storage class. Terraform waits until it reads this value back. */
     private static final String FOR_ALL_CLASSES = "all_storage_classes_128K";
 
@@ -27,18 +27,18 @@ public final class LifecycleHandlers {
     public Response get(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(ATTRIBUTE)) throw S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION.failure();
-        return Response.of(200).header("Content-Type", "application/xml").header(LEAST_SIZE, FOR_ALL_CLASSES)
+        return Response.of(200).header("Content-Type", "application/xml").header(MIN_SIZE_HEADER, FOR_ALL_CLASSES)
                 .body(bucket.getExtendedOrThrow(ATTRIBUTE).toByteArray());
     }
 
     public Response put(S3Call call) throws IOException {
-        String size = call.header(LEAST_SIZE);
+        String size = call.header(MIN_SIZE_HEADER);
         if (!size.isEmpty() && !size.equals(FOR_ALL_CLASSES)) {
-            throw S3Error.NOT_IMPLEMENTED.failure(LEAST_SIZE + " must be " + FOR_ALL_CLASSES + ", got " + size);
+            throw S3Error.NOT_IMPLEMENTED.failure(MIN_SIZE_HEADER + " must be " + FOR_ALL_CLASSES + ", got " + size);
         }
         ByteString document = stored(call.document());
         settings.change(call.bucket(), entry -> entry.putExtended(ATTRIBUTE, document));
-        return Response.of(200).header(LEAST_SIZE, FOR_ALL_CLASSES);
+        return Response.of(200).header(MIN_SIZE_HEADER, FOR_ALL_CLASSES);
     }
 
     /**

@@ -55,7 +55,7 @@ record LifecycleRule(
      * @param lessThan the exclusive maximum size in bytes
      * @param isLegacy whether the document has the prefix directly in the rule
      */
-    record Filter(String prefix, Map<String, String> tags, long moreThan, long lessThan, boolean isOldForm) {
+    record Filter(String prefix, Map<String, String> tags, long moreThan, long lessThan, boolean isLegacy) {
         Filter {
             tags = Map.copyOf(tags);
         }
@@ -97,15 +97,15 @@ record LifecycleRule(
      * are the same as for {@link Transition#isDue}.
      */
     Optional<String> storageClass(StoredObject version, boolean isLatest, Instant since, long newer, Instant now) {
-        if (!isEnabled || transitions.isEmpty() || !filter.matches(version) || !Transition.isWorthwhile(version, filter)) {
+        if (!isEnabled || transitions.isEmpty() || !filter.matches(version) || !Transition.isEligible(version, filter)) {
             return Optional.empty();
         }
         return transitions.stream().filter(each -> each.isDue(isLatest, since, newer, now, day)).map(Transition::storageClass)
                 .reduce((one, other) -> Transition.isColder(other, one) ? other : one);
     }
 
-    boolean aborts(String key, Instant begun, Instant now) {
-        return isEnabled && abortDays > 0 && key.startsWith(filter.prefix) && !now.isBefore(end(begun, abortDays, day));
+    boolean aborts(String key, Instant initiated, Instant now) {
+        return isEnabled && abortDays > 0 && key.startsWith(filter.prefix) && !now.isBefore(end(initiated, abortDays, day));
     }
 
     /**

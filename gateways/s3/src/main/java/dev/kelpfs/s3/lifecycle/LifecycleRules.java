@@ -22,7 +22,7 @@ import java.util.TreeMap;
 /** Parses and serializes the {@code LifecycleConfiguration} document, rejecting unsupported actions. Stateless. */
 final class LifecycleRules {
     private static final int MAX_RULES = 1000;
-    private static final int MAX_ID_CHARACTERS = 255;
+    private static final int MAX_ID_LENGTH = 255;
     private static final int MAX_KEPT = 100;
     private static final String TRANSITION = "Transition";
     private static final String NONCURRENT_TRANSITION = "NoncurrentVersionTransition";
@@ -64,7 +64,7 @@ final class LifecycleRules {
 
     private static LifecycleRule rule(XmlElement element, int number) {
         String id = element.text("ID");
-        if (id.length() > MAX_ID_CHARACTERS) throw S3Error.INVALID_ARGUMENT.failure("ID length should not exceed allowed limit of 255");
+        if (id.length() > MAX_ID_LENGTH) throw S3Error.INVALID_ARGUMENT.failure("ID length should not exceed allowed limit of 255");
         String status = element.text("Status");
         if (!status.equals("Enabled") && !status.equals("Disabled")) throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Disabled");
         Optional<XmlElement> expiration = element.child("Expiration");
@@ -89,24 +89,24 @@ final class LifecycleRules {
             if (each.child("Days").isPresent() == each.child("Date").isPresent()) {
                 throw S3Error.MALFORMED_XML.failure("a Transition must have either Days or Date");
             }
-            all.add(new Transition(storageClass(each), false, daysFromZero(each, "Days"), date(each), 0));
+            all.add(new Transition(storageClass(each), false, nonNegativeDays(each, "Days"), date(each), 0));
         }
         for (XmlElement each : rule.children(NONCURRENT_TRANSITION)) {
             if (each.child("NoncurrentDays").isEmpty()) throw S3Error.MALFORMED_XML.failure(NONCURRENT_TRANSITION + " requires NoncurrentDays");
-            all.add(new Transition(storageClass(each), true, daysFromZero(each, "NoncurrentDays"), Optional.empty(), kept(each)));
+            all.add(new Transition(storageClass(each), true, nonNegativeDays(each, "NoncurrentDays"), Optional.empty(), kept(each)));
         }
-        long different = all.stream().map(each -> each.storageClass() + each.isOfNoncurrent()).distinct().count();
-        if (different == all.size()) return all;
+        long distinct = all.stream().map(each -> each.storageClass() + each.isNoncurrent()).distinct().count();
+        if (distinct == all.size()) return all;
         throw S3Error.INVALID_REQUEST.failure("'StorageClass' must be different for 'Transition' actions in same 'Rule'");
     }
 
     private static String storageClass(XmlElement transition) {
         String name = transition.text("StorageClass");
-        if (Transition.isPossible(name)) return name;
+        if (Transition.isValidTarget(name)) return name;
         throw S3Error.MALFORMED_XML.failure("objects cannot transition to StorageClass \"" + name + "\"");
     }
 
-    private static long daysFromZero(XmlElement transition, String name) {
+    private static long nonNegativeDays(XmlElement transition, String name) {
         long days = transition.child(name).map(LifecycleRules::dayNumber).orElse(0L);
         if (days < 0) throw S3Error.INVALID_ARGUMENT.failure("'" + name + "' in Transition action must be nonnegative");
         return days;
@@ -115,7 +115,7 @@ final class LifecycleRules {
     /** Checks that transitions come before expiration, since an expired object cannot transition. */
     private static void requireOrder(LifecycleRule rule) {
         for (Transition each : rule.transitions()) {
-            long end = each.isOfNoncurrent() ? rule.noncurrent().days() : rule.expiration().days();
+            long end = each.isNoncurrent() ? rule.noncurrent().days() : rule.expiration().days();
             if (end == 0 || each.date().isPresent() || each.days() < end) continue;
             throw S3Error.INVALID_ARGUMENT.failure("expiration days must be greater than transition days in the same rule, got " + end + " and " + each.days());
         }
@@ -202,7 +202,7 @@ final class LifecycleRules {
         XmlWriter xml = XmlWriter.document("LifecycleConfiguration");
         for (LifecycleRule rule : rules) {
             xml.open("Rule").text("ID", rule.id()).text("Status", rule.isEnabled() ? "Enabled" : "Disabled");
-            if (rule.filter().isOldForm()) {
+            if (rule.filter().isLegacy()) {
                 xml.text("Prefix", rule.filter().prefix());
             } else {
                 write(xml.open("Filter"), rule.filter());
@@ -224,7 +224,7 @@ final class LifecycleRules {
     }
 
     private static void write(XmlWriter xml, Transition transition) {
-        if (transition.isOfNoncurrent()) {
+        if (transition.isNoncurrent()) {
             xml.open(NONCURRENT_TRANSITION).text("NoncurrentDays", transition.days());
             if (transition.kept() > 0) xml.text("NewerNoncurrentVersions", transition.kept());
         } else {

@@ -6,7 +6,7 @@ import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.s3.event.EventOrigin;
 import dev.kelpfs.s3.event.EventType;
 import dev.kelpfs.s3.listing.BucketWalk;
-import dev.kelpfs.s3.multipart.UnfinishedUploads;
+import dev.kelpfs.s3.multipart.IncompleteUploads;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -26,10 +26,10 @@ public final class LifecycleRun {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleRun.class);
     /** The length of a day, unless it is shortened for testing. */
     public static final Duration DAY = Duration.ofDays(1);
-    private static final int RUNS_EACH_DAY = 24;
+    private static final int RUNS_PER_DAY = 24;
 
     private final ObjectTree objects;
-    private final UnfinishedUploads uploads;
+    private final IncompleteUploads uploads;
     private final Duration day;
 
     /**
@@ -39,7 +39,7 @@ public final class LifecycleRun {
      */
     public LifecycleRun(ObjectTree objects, Duration day) {
         this.objects = objects;
-        this.uploads = new UnfinishedUploads(objects);
+        this.uploads = new IncompleteUploads(objects);
         this.day = day;
     }
 
@@ -52,7 +52,7 @@ public final class LifecycleRun {
         if (!day.equals(DAY)) LOG.warn("-s3.lifecycleDay shortens a day to {} s; objects will expire sooner than their rules specify", day.toSeconds());
         LifecycleRun run = new LifecycleRun(objects, day);
         return new PeriodicTask("applying lifecycle rules", Thread.ofVirtual().name("kelp-s3-lifecycle").factory(), ticker,
-                Duration.ofNanos(day.toNanos() / RUNS_EACH_DAY), () -> run.runAll(clock.instant())).start();
+                Duration.ofNanos(day.toNanos() / RUNS_PER_DAY), () -> run.runAll(clock.instant())).start();
     }
 
     /** Processes all buckets once. A bucket that fails is logged and retried on the next run. */
@@ -84,7 +84,7 @@ public final class LifecycleRun {
         long[] count = new long[2];
         KeyExpiry expiry = new KeyExpiry(objects, bucket, rules, now);
         new BucketWalk(objects).forEach(bucket, (key, versions) -> count[0] += expiry.apply(key, versions));
-        count[1] = uploads.deleteIf(bucket, (key, begun) -> rules.stream().anyMatch(rule -> rule.aborts(key, begun, now)));
+        count[1] = uploads.deleteIf(bucket, (key, initiated) -> rules.stream().anyMatch(rule -> rule.aborts(key, initiated, now)));
         if (count[0] + count[1] > 0) {
             LOG.info("lifecycle rules of bucket {} deleted {} versions and {} incomplete uploads", bucket, count[0], count[1]);
         }

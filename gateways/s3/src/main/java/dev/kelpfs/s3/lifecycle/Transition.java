@@ -15,14 +15,14 @@ import java.util.Optional;
  * @param date the date from which it applies, as an alternative to days
  * @param kept the number of newest noncurrent versions that are exempt
  */
-record Transition(String storageClass, boolean isOfNoncurrent, long days, Optional<Instant> date, long kept) {
+record Transition(String storageClass, boolean isNoncurrent, long days, Optional<Instant> date, long kept) {
     /** Storage classes from hottest to coldest. Objects only transition in this direction. */
     private static final List<String> ORDER = List.of(
             "STANDARD", "STANDARD_IA", "INTELLIGENT_TIERING", "ONEZONE_IA", "GLACIER_IR", "GLACIER", "DEEP_ARCHIVE");
-    private static final long LEAST_BYTES = 128 << 10;
+    private static final long MIN_BYTES = 128 << 10;
 
     /** Returns whether objects can transition to a storage class. */
-    static boolean isPossible(String storageClass) {
+    static boolean isValidTarget(String storageClass) {
         return ORDER.indexOf(storageClass) > 0;
     }
 
@@ -39,7 +39,7 @@ record Transition(String storageClass, boolean isOfNoncurrent, long days, Option
      * @param day the length of a day
      */
     boolean isDue(boolean isLatest, Instant since, long newer, Instant now, Duration day) {
-        if (isLatest == isOfNoncurrent || newer < kept) return false;
+        if (isLatest == isNoncurrent || newer < kept) return false;
         return date.map(begin -> !now.isBefore(begin)).orElseGet(() -> !now.isBefore(LifecycleRule.end(since, days, day)));
     }
 
@@ -47,7 +47,7 @@ record Transition(String storageClass, boolean isOfNoncurrent, long days, Option
      * Returns whether a version is large enough to transition. As in S3, small objects are exempt unless the rule's
      * filter specifies a size.
      */
-    static boolean isWorthwhile(StoredObject version, LifecycleRule.Filter filter) {
-        return version.bytes() >= LEAST_BYTES || filter.moreThan() >= 0 || filter.lessThan() < Long.MAX_VALUE;
+    static boolean isEligible(StoredObject version, LifecycleRule.Filter filter) {
+        return version.bytes() >= MIN_BYTES || filter.moreThan() >= 0 || filter.lessThan() < Long.MAX_VALUE;
     }
 }

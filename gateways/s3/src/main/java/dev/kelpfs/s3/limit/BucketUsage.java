@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class BucketUsage {
     /** Content that still has no entry after this long never will: the write failed with an unknown outcome. */
-    private static final long MOST_OPEN_NANOS = 600L * 1_000_000_000;
+    private static final long RESERVATION_TIMEOUT_NANOS = 600L * 1_000_000_000;
     private static final long NANOS_PER_DAY = 86_400L * 1_000_000_000;
 
     private final FileTree files;
@@ -73,18 +73,18 @@ final class BucketUsage {
          *
          * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if that would exceed the quota
          */
-        void grow(long wanted) {
-            if (wanted <= bytes) return;
+        void grow(long total) {
+            if (total <= bytes) return;
             synchronized (BucketUsage.this) {
-                requireRoom(wanted - bytes);
-                bucket.reserved += wanted - bytes;
-                bytes = wanted;
+                requireSpace(total - bytes);
+                bucket.reserved += total - bytes;
+                bytes = total;
             }
         }
 
-        private void requireRoom(long more) {
+        private void requireSpace(long additional) {
             long free = quota - bucket.stored - bucket.reserved + replaced;
-            if (more <= free) return;
+            if (additional <= free) return;
             throw S3Error.ACCESS_DENIED.failure("bucket quota of " + quota + " bytes exceeded (" + Math.max(0, free + bytes) + " bytes free); delete objects or raise the quota with s3.bucket.quota");
         }
 
@@ -102,18 +102,18 @@ final class BucketUsage {
      * @param replaced the size of the file that the content will replace; 0 if there is none
      */
     synchronized Reservation reserve(EntryPath bucket, long quota, long replaced) throws IOException {
-        follow();
+        catchUp();
         open.values().removeIf(old -> {
-            boolean isLost = countedNanos - old.storedNanos > MOST_OPEN_NANOS;
-            if (isLost) old.release();
-            return isLost;
+            boolean isAbandoned = countedNanos - old.storedNanos > RESERVATION_TIMEOUT_NANOS;
+            if (isAbandoned) old.release();
+            return isAbandoned;
         });
         CountedBucket counted = buckets.get(bucket);
         if (counted == null) {
             counted = new CountedBucket();
             buckets.put(bucket, counted);
             try {
-                new SizeScan(files, counted, this::follow).below(bucket);
+                new SizeScan(files, counted, this::catchUp).scan(bucket);
             } catch (IOException | RuntimeException failed) {
                 buckets.remove(bucket);
                 throw failed;
@@ -136,15 +136,15 @@ final class BucketUsage {
      * @param replaced the size of the object now being replaced; capped at the initial value
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is no longer enough space
      */
-    void requireRoom(List<FileChunk> chunks, Replaced replaced) throws IOException {
+    void requireSpace(List<FileChunk> chunks, Replaced replaced) throws IOException {
         Reservation reservation = open.isEmpty() ? null : first(chunks).map(open::get).orElse(null);
         if (reservation == null) return;
         long bytes = replaced.bytes();
         synchronized (this) {
             // The object may have been deleted since the upload started.
             reservation.replaced = Math.min(reservation.replaced, bytes);
-            follow();
-            reservation.requireRoom(0);
+            catchUp();
+            reservation.requireSpace(0);
         }
     }
 
@@ -157,7 +157,7 @@ final class BucketUsage {
         if (open.isEmpty()) return;
         // Count the new entry before releasing its reservation, so that its bytes are never unaccounted for.
         try {
-            follow();
+            catchUp();
         } catch (IOException failed) {
             buckets.clear();
         }
@@ -171,7 +171,7 @@ final class BucketUsage {
         }
     }
 
-    private void follow() throws IOException {
+    private void catchUp() throws IOException {
         long now = files.latestChange();
         // Older changes may no longer be in the log.
         if (now - countedNanos > NANOS_PER_DAY) buckets.clear();

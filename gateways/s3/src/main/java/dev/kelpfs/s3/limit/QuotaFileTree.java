@@ -2,8 +2,8 @@ package dev.kelpfs.s3.limit;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
-import dev.kelpfs.core.Refusal;
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.core.Rejection;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
@@ -37,7 +37,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
         Optional<EntryPath> bucket = BucketUsage.bucket(buckets(), path);
         Optional<Entry> settings = bucket.isEmpty() ? Optional.empty() : find(bucket.get());
@@ -48,13 +48,13 @@ public final class QuotaFileTree extends ForwardingFileTree {
         List<FileChunk> stored = new ArrayList<>();
         try {
             reservation.grow(Math.max(0, terms.expectedBytes()));
-            return super.write(path, new Counted(content, reservation), terms, written -> {
+            return super.write(path, new ReservingStream(content, reservation), terms, written -> {
                 stored.addAll(written.chunks());
                 usage.stored(written.chunks(), reservation);
                 return preparation.prepare(written);
             }, step);
         } catch (IOException | RuntimeException failed) {
-            boolean isDiscarded = stored.isEmpty() || (failed instanceof Refusal refusal && refusal.changedNothing());
+            boolean isDiscarded = stored.isEmpty() || (failed instanceof Rejection rejection && rejection.changedNothing());
             // If the outcome is unknown, keep the reservation: the entry may be counted already, or soon.
             if (isDiscarded && !stored.isEmpty()) usage.settled(stored);
             if (isDiscarded) reservation.release();
@@ -76,11 +76,11 @@ public final class QuotaFileTree extends ForwardingFileTree {
     }
 
     /** Reserves quota for each byte as it is read. */
-    private static final class Counted extends FilterInputStream {
+    private static final class ReservingStream extends FilterInputStream {
         private final BucketUsage.Reservation reservation;
         private long count;
 
-        Counted(InputStream content, BucketUsage.Reservation reservation) {
+        ReservingStream(InputStream content, BucketUsage.Reservation reservation) {
             super(content);
             this.reservation = reservation;
         }
@@ -136,7 +136,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
         @Override
         public void put(EntryPath path, Entry entry) throws IOException {
-            usage.requireRoom(entry.getChunksList(), () -> changes.find(path).map(BucketUsage::size).orElse(0L));
+            usage.requireSpace(entry.getChunksList(), () -> changes.find(path).map(BucketUsage::size).orElse(0L));
             changes.put(path, entry);
             written.add(entry);
         }
@@ -144,7 +144,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
         @Override
         public void putUnfinished(EntryPath path, Entry entry) throws IOException {
             // The existing object remains until the upload is completed.
-            usage.requireRoom(entry.getChunksList(), () -> Long.MAX_VALUE);
+            usage.requireSpace(entry.getChunksList(), () -> Long.MAX_VALUE);
             changes.putUnfinished(path, entry);
             written.add(entry);
         }

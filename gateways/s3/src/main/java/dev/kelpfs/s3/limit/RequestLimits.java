@@ -34,10 +34,10 @@ public final class RequestLimits {
     private final FileTree files;
     /** In-flight requests or bytes, by limit name. */
     private final Map<String, AtomicLong> running = new ConcurrentHashMap<>();
-    private final Map<Request, List<Taken>> taken = new ConcurrentHashMap<>();
+    private final Map<Request, List<Permit>> permits = new ConcurrentHashMap<>();
     private volatile S3CircuitBreakerConfig limits = S3CircuitBreakerConfig.getDefaultInstance();
 
-    private record Taken(AtomicLong counter, long amount) {}
+    private record Permit(AtomicLong counter, long amount) {}
 
     private RequestLimits(FileTree files) {
         this.files = files;
@@ -66,8 +66,8 @@ public final class RequestLimits {
             long size = Math.max(EntryContent.size(file.get()), file.get().getContent().size());
             try (var content = StoredContent.open(files, file.get(), 0, size)) {
                 JsonFormat.parser().ignoringUnknownFields().merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);
-            } catch (InvalidProtocolBufferException wrong) {
-                throw new IOException("invalid limits: " + wrong.getMessage(), wrong);
+            } catch (InvalidProtocolBufferException invalid) {
+                throw new IOException("invalid limits: " + invalid.getMessage(), invalid);
             }
         }
         limits = read.build();
@@ -81,30 +81,30 @@ public final class RequestLimits {
     public void enter(Request request, ActionKind action, String bucket) {
         S3CircuitBreakerConfig now = limits;
         if (!now.getGlobal().getEnabled()) return;
-        List<Taken> mine = new ArrayList<>(2);
-        taken.put(request, mine);
-        S3CircuitBreakerOptions ofBucket = now.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance());
-        if (ofBucket.getEnabled()) take(request, mine, ofBucket, action, bucket + "/");
-        take(request, mine, now.getGlobal(), action, "");
+        List<Permit> acquired = new ArrayList<>(2);
+        permits.put(request, acquired);
+        S3CircuitBreakerOptions bucketLimits = now.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance());
+        if (bucketLimits.getEnabled()) acquire(request, acquired, bucketLimits, action, bucket + "/");
+        acquire(request, acquired, now.getGlobal(), action, "");
     }
 
-    private void take(Request request, List<Taken> mine, S3CircuitBreakerOptions options, ActionKind action, String scope) {
-        take(mine, options, action.text() + ":Count", scope, 1);
-        take(mine, options, action.text() + ":MB", scope, Math.max(0, request.contentLength()));
+    private void acquire(Request request, List<Permit> acquired, S3CircuitBreakerOptions options, ActionKind action, String scope) {
+        acquire(acquired, options, action.text() + ":Count", scope, 1);
+        acquire(acquired, options, action.text() + ":MB", scope, Math.max(0, request.contentLength()));
     }
 
-    private void take(List<Taken> mine, S3CircuitBreakerOptions options, String name, String scope, long amount) {
+    private void acquire(List<Permit> acquired, S3CircuitBreakerOptions options, String name, String scope, long amount) {
         long limit = options.getActionsOrDefault(name, 0);
         if (limit <= 0) return;
         AtomicLong counter = running.computeIfAbsent(scope + name, _ -> new AtomicLong());
-        mine.add(new Taken(counter, amount));
+        acquired.add(new Permit(counter, amount));
         if (counter.addAndGet(amount) <= limit) return;
         throw S3Error.SLOW_DOWN.failure("Please reduce your request rate: the limit for " + scope + name + " is " + limit);
     }
 
     /** Stops counting a request once its response has been sent. */
     public void leave(Request request) {
-        List<Taken> mine = taken.remove(request);
-        if (mine != null) mine.forEach(each -> each.counter.addAndGet(-each.amount));
+        List<Permit> acquired = permits.remove(request);
+        if (acquired != null) acquired.forEach(each -> each.counter.addAndGet(-each.amount));
     }
 }

@@ -16,13 +16,13 @@ import java.util.List;
  * changes before the change log has been read up to that point, it retries with a smaller batch. Not thread-safe.
  */
 final class SizeScan {
-    private static final int MOST_NAMES = 1000;
-    private static final int MOST_ATTEMPTS = 50;
+    private static final int MAX_BATCH_SIZE = 1000;
+    private static final int MAX_ATTEMPTS = 50;
 
     /** Applies all changes up to now. */
     @FunctionalInterface
     interface Changes {
-        void follow() throws IOException;
+        void catchUp() throws IOException;
     }
 
     private final FileTree files;
@@ -40,7 +40,7 @@ final class SizeScan {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception SlowDown if a file changes continuously
      */
-    void below(EntryPath path) throws IOException {
+    void scan(EntryPath path) throws IOException {
         sum(path);
         bucket.listed(CountedBucket.END);
         bucket.add(0);
@@ -48,17 +48,17 @@ final class SizeScan {
 
     private void sum(EntryPath directory) throws IOException {
         String after = "";
-        int most = MOST_NAMES;
-        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
-            changes.follow();
-            List<Entry> names = names(directory, after, most);
-            Entry last = names.isEmpty() ? Entry.getDefaultInstance() : names.getLast();
-            boolean isDirectory = !names.isEmpty() && EntryMode.isDirectory(last);
-            boolean isEnd = names.size() < most && !isDirectory;
+        int batchSize = MAX_BATCH_SIZE;
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            changes.catchUp();
+            List<Entry> batch = batch(directory, after, batchSize);
+            Entry last = batch.isEmpty() ? Entry.getDefaultInstance() : batch.getLast();
+            boolean isDirectory = !batch.isEmpty() && EntryMode.isDirectory(last);
+            boolean isEnd = batch.size() < batchSize && !isDirectory;
             bucket.listed(isEnd ? end(directory) : CountedBucket.key(directory.child(last.getName())));
-            changes.follow();
-            if (!bucket.add(names.stream().mapToLong(BucketUsage::size).sum())) {
-                most = Math.max(1, most / 4);
+            changes.catchUp();
+            if (!bucket.add(batch.stream().mapToLong(BucketUsage::size).sum())) {
+                batchSize = Math.max(1, batchSize / 4);
                 continue;
             }
             if (isEnd) return;
@@ -70,13 +70,13 @@ final class SizeScan {
     }
 
     /** Lists the next batch of entries, stopping at the first directory. */
-    private List<Entry> names(EntryPath directory, String after, int most) throws IOException {
-        List<Entry> names = new ArrayList<>();
+    private List<Entry> batch(EntryPath directory, String after, int batchSize) throws IOException {
+        List<Entry> batch = new ArrayList<>();
         files.list(directory, NameRange.after(after), entry -> {
-            names.add(entry);
-            return names.size() < most && !EntryMode.isDirectory(entry);
+            batch.add(entry);
+            return batch.size() < batchSize && !EntryMode.isDirectory(entry);
         });
-        return names;
+        return batch;
     }
 
     /** Returns a key that sorts after everything under a directory. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Visits all keys of a bucket in order. It reads one page at a time, so visitors may modify the bucket. */
 public final class BucketWalk {
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private final ObjectTree objects;
 
@@ -38,11 +38,11 @@ public final class BucketWalk {
         while (!Thread.currentThread().isInterrupted()) {
             List<Found> page = new ArrayList<>();
             String after = last;
-            KeyWalk.Visitor taking = (key, object, versions) -> {
+            KeyWalk.Visitor collector = (key, object, versions) -> {
                 if (!key.equals(after)) page.add(new Found(key, object, versions));
-                return page.size() < PAGE;
+                return page.size() < PAGE_SIZE;
             };
-            boolean isEnd = new KeyWalk(objects.files(), objects.hasVersions(bucket), () -> PAGE + 1 - page.size(), taking)
+            boolean isEnd = new KeyWalk(objects.files(), objects.hasVersions(bucket), () -> PAGE_SIZE + 1 - page.size(), collector)
                     .visit(objects.bucket(bucket), last);
             for (Found each : page) {
                 ObjectAddress address = new ObjectAddress(bucket, each.key);

@@ -35,7 +35,7 @@ final class KeyWalk {
 
     private final FileTree files;
     private final boolean isVersioned;
-    private final IntSupplier wanted;
+    private final IntSupplier sizeHint;
     private final Visitor visitor;
 
     /** Receives each key until it returns false. */
@@ -57,10 +57,10 @@ final class KeyWalk {
      * @param sizeHint supplies the number of further keys that the visitor is likely to consume, to avoid reading more;
      *     0 if unknown
      */
-    KeyWalk(FileTree files, boolean isVersioned, IntSupplier wanted, Visitor visitor) {
+    KeyWalk(FileTree files, boolean isVersioned, IntSupplier sizeHint, Visitor visitor) {
         this.files = files;
         this.isVersioned = isVersioned;
-        this.wanted = wanted;
+        this.sizeHint = sizeHint;
         this.visitor = visitor;
     }
 
@@ -90,7 +90,7 @@ final class KeyWalk {
         private final EntryPath directory;
         /** Prefix of all keys in this directory; ends with a slash unless it is empty. */
         private final String start;
-        private final PriorityQueue<Folder> waiting =
+        private final PriorityQueue<Folder> pending =
                 new PriorityQueue<>(Comparator.comparing(folder -> folder.name + "/", NameOrder.BY_BYTES));
 
         Level(EntryPath directory, String start) {
@@ -102,16 +102,16 @@ final class KeyWalk {
             int slash = from.indexOf('/');
             String name = slash < 0 ? from : from.substring(0, slash);
             addEarlier(name);
-            if (slash >= 0) folder(name).ifPresent(entry -> waiting.add(new Folder(name, entry, from.substring(slash + 1))));
+            if (slash >= 0) folder(name).ifPresent(entry -> pending.add(new Folder(name, entry, from.substring(slash + 1))));
             String first = slash >= 0 ? name + AFTER_SLASH : name;
             VersionedNames names = new VersionedNames(first);
-            boolean[] goesOn = {true};
-            files.list(directory, new NameRange(first, !first.isEmpty(), "", wanted.getAsInt()), entry -> {
-                goesOn[0] = take(entry, names);
-                return goesOn[0];
+            boolean[] shouldContinue = {true};
+            files.list(directory, new NameRange(first, !first.isEmpty(), "", sizeHint.getAsInt()), entry -> {
+                shouldContinue[0] = take(entry, names);
+                return shouldContinue[0];
             });
-            while (goesOn[0] && !waiting.isEmpty()) goesOn[0] = open(waiting.remove());
-            return goesOn[0];
+            while (shouldContinue[0] && !pending.isEmpty()) shouldContinue[0] = open(pending.remove());
+            return shouldContinue[0];
         }
 
         /** Queues directories whose names sort before the first name but whose contents sort after it. */
@@ -119,67 +119,67 @@ final class KeyWalk {
             for (int end = 1; end < name.length(); end++) {
                 if (name.charAt(end) >= '/' || Character.isHighSurrogate(name.charAt(end - 1))) continue;
                 String earlier = name.substring(0, end);
-                folder(earlier).ifPresent(entry -> waiting.add(new Folder(earlier, entry, "")));
+                folder(earlier).ifPresent(entry -> pending.add(new Folder(earlier, entry, "")));
             }
         }
 
         private Optional<Entry> folder(String name) throws IOException {
-            boolean isPossible = !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
-            return isPossible ? files.find(directory.child(name)).filter(EntryMode::isDirectory) : Optional.empty();
+            boolean isValid = !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
+            return isValid ? files.find(directory.child(name)).filter(EntryMode::isDirectory) : Optional.empty();
         }
 
         private boolean take(Entry entry, VersionedNames names) {
             String name = entry.getName();
             if (start.isEmpty() && name.equals(ObjectTree.UPLOADS)) return true;
             try {
-                if (!isVersioned) return showObject(entry, Optional.empty());
+                if (!isVersioned) return emitObject(entry, Optional.empty());
                 for (String key : names.before(name)) {
                     Optional<Entry> versions = folder(key + VersionFolder.SUFFIX);
-                    if (versions.isPresent() && !show(key, Optional.empty(), versions)) return false;
+                    if (versions.isPresent() && !emit(key, Optional.empty(), versions)) return false;
                 }
-                boolean goesOn;
+                boolean shouldContinue;
                 if (name.endsWith(VersionFolder.SUFFIX)) {
                     String key = name.substring(0, name.length() - VersionFolder.SUFFIX.length());
-                    goesOn = key.isEmpty() || !names.isNew(key) || show(key, Optional.empty(), Optional.of(entry));
+                    shouldContinue = key.isEmpty() || !names.isNew(key) || emit(key, Optional.empty(), Optional.of(entry));
                 } else {
-                    goesOn = showObject(entry, folder(name + VersionFolder.SUFFIX));
+                    shouldContinue = emitObject(entry, folder(name + VersionFolder.SUFFIX));
                 }
-                names.passed(name);
-                return goesOn;
+                names.advancePast(name);
+                return shouldContinue;
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
         }
 
-        private boolean showObject(Entry entry, Optional<Entry> versions) throws IOException {
+        private boolean emitObject(Entry entry, Optional<Entry> versions) throws IOException {
             Optional<Entry> object = ObjectTree.at(entry, false);
             boolean isKey = object.isPresent() || versions.isPresent();
-            boolean goesOn = isKey ? show(entry.getName(), object, versions) : openUntil(entry.getName());
-            if (EntryMode.isDirectory(entry)) waiting.add(new Folder(entry.getName(), entry, ""));
-            return goesOn;
+            boolean shouldContinue = isKey ? emit(entry.getName(), object, versions) : openUntil(entry.getName());
+            if (EntryMode.isDirectory(entry)) pending.add(new Folder(entry.getName(), entry, ""));
+            return shouldContinue;
         }
 
-        private boolean show(String name, Optional<Entry> object, Optional<Entry> versions) throws IOException {
+        private boolean emit(String name, Optional<Entry> object, Optional<Entry> versions) throws IOException {
             return openUntil(name) && visitor.visit(start + name, object, versions);
         }
 
         /** Visits the contents of the queued directories that sort before a name. */
         private boolean openUntil(String name) throws IOException {
-            while (!waiting.isEmpty() && NameOrder.BY_BYTES.compare(waiting.element().name + "/", name) < 0) {
-                if (!open(waiting.remove())) return false;
+            while (!pending.isEmpty() && NameOrder.BY_BYTES.compare(pending.element().name + "/", name) < 0) {
+                if (!open(pending.remove())) return false;
             }
             return true;
         }
 
         private boolean open(Folder folder) throws IOException {
-            Level below = new Level(directory.child(folder.name), start + folder.name + "/");
+            Level child = new Level(directory.child(folder.name), start + folder.name + "/");
             if (folder.from.isEmpty()) {
                 Optional<Entry> marker = ObjectTree.at(folder.entry, true);
-                Optional<Entry> versions = isVersioned ? below.folder(VersionFolder.SUFFIX) : Optional.empty();
+                Optional<Entry> versions = isVersioned ? child.folder(VersionFolder.SUFFIX) : Optional.empty();
                 boolean isKey = marker.isPresent() || versions.isPresent();
-                if (isKey && !visitor.visit(below.start, marker, versions)) return false;
+                if (isKey && !visitor.visit(child.start, marker, versions)) return false;
             }
-            return below.visit(folder.from);
+            return child.visit(folder.from);
         }
     }
 }

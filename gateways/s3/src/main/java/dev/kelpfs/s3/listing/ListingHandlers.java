@@ -3,7 +3,7 @@ package dev.kelpfs.s3.listing;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.listing.ListingPage.Item;
-import dev.kelpfs.s3.listing.ListingPage.Wanted;
+import dev.kelpfs.s3.listing.ListingPage.Query;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.StoredObject;
@@ -21,74 +21,74 @@ public final class ListingHandlers {
     private static final int MAX_KEYS = 1000;
 
     private final ObjectTree objects;
-    private final AclRequests lists;
+    private final AclRequests acls;
 
-    public ListingHandlers(ObjectTree objects, AclRequests lists) {
-        this.lists = lists;
+    public ListingHandlers(ObjectTree objects, AclRequests acls) {
+        this.acls = acls;
         this.objects = objects;
     }
 
     /** Handles ListObjects (version 1). */
     public Response list(S3Call call) throws IOException {
-        KeyEncoding names = KeyEncoding.of(call.parameters());
+        KeyEncoding encoding = KeyEncoding.of(call.parameters());
         String marker = call.parameter("marker");
-        int most = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
-        ListingPage page = page(call, marker, most);
+        int maxKeys = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
+        ListingPage page = page(call, marker, maxKeys);
         XmlWriter xml = XmlWriter.document("ListBucketResult")
-                .text("Name", call.bucket()).text("Prefix", names.write(call.parameter("prefix"))).text("Marker", names.write(marker))
-                .text("MaxKeys", most);
+                .text("Name", call.bucket()).text("Prefix", encoding.write(call.parameter("prefix"))).text("Marker", encoding.write(marker))
+                .text("MaxKeys", maxKeys);
         // Without a delimiter, clients resume after the last key.
         boolean hasDelimiter = !call.parameter("delimiter").isEmpty();
-        if (page.isTruncated() && hasDelimiter) xml.text("NextMarker", names.write(page.items().getLast().name()));
-        return finish(call, xml, page, names, true);
+        if (page.isTruncated() && hasDelimiter) xml.text("NextMarker", encoding.write(page.items().getLast().name()));
+        return finish(call, xml, page, encoding, true);
     }
 
     /** Handles ListObjectsV2. */
     public Response listV2(S3Call call) throws IOException {
-        KeyEncoding names = KeyEncoding.of(call.parameters());
+        KeyEncoding encoding = KeyEncoding.of(call.parameters());
         String token = call.parameter("continuation-token");
         String startAfter = call.parameter("start-after");
-        int most = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
-        ListingPage page = page(call, token.isEmpty() ? startAfter : ContinuationToken.lastName(token), most);
+        int maxKeys = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
+        ListingPage page = page(call, token.isEmpty() ? startAfter : ContinuationToken.lastName(token), maxKeys);
         XmlWriter xml = XmlWriter.document("ListBucketResult")
-                .text("Name", call.bucket()).text("Prefix", names.write(call.parameter("prefix"))).text("MaxKeys", most)
+                .text("Name", call.bucket()).text("Prefix", encoding.write(call.parameter("prefix"))).text("MaxKeys", maxKeys)
                 .text("KeyCount", page.items().size());
-        if (!startAfter.isEmpty()) xml.text("StartAfter", names.write(startAfter));
+        if (!startAfter.isEmpty()) xml.text("StartAfter", encoding.write(startAfter));
         if (call.parameters().has("continuation-token")) xml.text("ContinuationToken", token);
         if (page.isTruncated()) xml.text("NextContinuationToken", ContinuationToken.of(page.items().getLast().name()));
-        return finish(call, xml, page, names, call.parameter("fetch-owner").equalsIgnoreCase("true"));
+        return finish(call, xml, page, encoding, call.parameter("fetch-owner").equalsIgnoreCase("true"));
     }
 
-    private ListingPage page(S3Call call, String after, int most) throws IOException {
+    private ListingPage page(S3Call call, String after, int maxKeys) throws IOException {
         objects.requireBucket(call.bucket());
         if (call.parameter("allow-unordered").equals("true") && !call.parameter("delimiter").isEmpty()) {
             throw S3Error.INVALID_ARGUMENT.failure("allow-unordered cannot be combined with a delimiter");
         }
         KeyGroups groups = new KeyGroups(call.parameter("prefix"), call.parameter("delimiter"));
-        return ListingPage.of(objects, call.bucket(), new Wanted(groups, after, most));
+        return ListingPage.of(objects, call.bucket(), new Query(groups, after, maxKeys));
     }
 
-    private Response finish(S3Call call, XmlWriter xml, ListingPage page, KeyEncoding names, boolean withOwners) {
+    private Response finish(S3Call call, XmlWriter xml, ListingPage page, KeyEncoding encoding, boolean withOwners) {
         String delimiter = call.parameter("delimiter");
-        if (!delimiter.isEmpty()) xml.text("Delimiter", names.write(delimiter));
-        names.declare(xml);
+        if (!delimiter.isEmpty()) xml.text("Delimiter", encoding.write(delimiter));
+        encoding.declare(xml);
         xml.text("IsTruncated", page.isTruncated());
         for (Item item : page.items()) {
-            if (item instanceof Item.Found(StoredObject object)) describe(xml, object, names, withOwners);
+            if (item instanceof Item.Found(StoredObject object)) describe(xml, object, encoding, withOwners);
         }
         for (Item item : page.items()) {
-            if (item instanceof Item.CommonPrefix(String prefix)) xml.open("CommonPrefixes").text("Prefix", names.write(prefix)).close();
+            if (item instanceof Item.CommonPrefix(String prefix)) xml.open("CommonPrefixes").text("Prefix", encoding.write(prefix)).close();
         }
         return XmlResponses.of(xml);
     }
 
-    private void describe(XmlWriter xml, StoredObject object, KeyEncoding names, boolean withOwner) {
-        xml.open("Contents").text("Key", names.write(object.key())).text("LastModified", XmlResponses.time(object.modified()))
+    private void describe(XmlWriter xml, StoredObject object, KeyEncoding encoding, boolean withOwner) {
+        xml.open("Contents").text("Key", encoding.write(object.key())).text("LastModified", XmlResponses.time(object.modified()))
                 .text("ETag", object.quotedEtag());
         ObjectAttributes.checksum(object.entry().getExtendedMap())
                 .ifPresent(sum -> xml.text("ChecksumAlgorithm", sum.algorithm().name()).text("ChecksumType", sum.type()));
         xml.text("Size", object.bytes());
-        if (withOwner) lists.describe(xml, "Owner", object.owner());
+        if (withOwner) acls.describe(xml, "Owner", object.owner());
         xml.text("StorageClass", object.storageClass()).close();
     }
 }

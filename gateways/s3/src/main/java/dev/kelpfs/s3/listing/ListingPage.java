@@ -36,10 +36,10 @@ record ListingPage(List<Item> items, boolean isTruncated) {
      *
      * @param after list only keys and common prefixes after this one; empty for all
      */
-    record Wanted(KeyGroups groups, String after, int most) {}
+    record Query(KeyGroups groups, String after, int maxKeys) {}
 
-    static ListingPage of(ObjectTree objects, String bucket, Wanted wanted) throws IOException {
-        if (wanted.most == 0) return new ListingPage(List.of(), false);
+    static ListingPage of(ObjectTree objects, String bucket, Query wanted) throws IOException {
+        if (wanted.maxKeys == 0) return new ListingPage(List.of(), false);
         boolean isVersioned = objects.hasVersions(bucket);
         Collector collector = new Collector(wanted);
         while (!collector.isDone) {
@@ -55,13 +55,13 @@ record ListingPage(List<Item> items, boolean isTruncated) {
     }
 
     private static final class Collector {
-        private final Wanted wanted;
+        private final Query wanted;
         private final List<Item> items = new ArrayList<>();
         private String from;
         private boolean isDone;
         private boolean isTruncated;
 
-        Collector(Wanted wanted) {
+        Collector(Query wanted) {
             this.wanted = wanted;
             this.from = wanted.groups.first(wanted.after);
         }
@@ -71,14 +71,14 @@ record ListingPage(List<Item> items, boolean isTruncated) {
          * truncation. With a delimiter there is no hint, because a common prefix can end the walk at any key.
          */
         int wanted() {
-            return wanted.groups.delimiter().isEmpty() ? wanted.most - items.size() + 2 : 0;
+            return wanted.groups.delimiter().isEmpty() ? wanted.maxKeys - items.size() + 2 : 0;
         }
 
         boolean take(StoredObject object) {
             String key = object.key();
             if (key.equals(wanted.after)) return true;
             if (!key.startsWith(wanted.groups.prefix())) return stop(false);
-            if (items.size() == wanted.most) return stop(true);
+            if (items.size() == wanted.maxKeys) return stop(true);
             String common = wanted.groups.of(key);
             if (common.isEmpty()) return items.add(new Item.Found(object));
             from = KeyGroups.after(common);

@@ -51,10 +51,10 @@ record VersionPage(List<Item> items, boolean isTruncated) {
      * @param key list only keys and common prefixes after this one; empty for all
      * @param version also list that key's versions older than this one; empty for none
      */
-    record Wanted(KeyGroups groups, String key, String version, int most) {}
+    record Query(KeyGroups groups, String key, String version, int maxKeys) {}
 
-    static VersionPage of(ObjectTree objects, String bucket, Wanted wanted) throws IOException {
-        if (wanted.most == 0) return new VersionPage(List.of(), false);
+    static VersionPage of(ObjectTree objects, String bucket, Query wanted) throws IOException {
+        if (wanted.maxKeys == 0) return new VersionPage(List.of(), false);
         boolean isVersioned = objects.hasVersions(bucket);
         Collector collector = new Collector(objects, bucket, wanted);
         while (!collector.isDone) {
@@ -68,13 +68,13 @@ record VersionPage(List<Item> items, boolean isTruncated) {
     private static final class Collector {
         private final ObjectTree objects;
         private final String bucket;
-        private final Wanted wanted;
+        private final Query wanted;
         private final List<Item> items = new ArrayList<>();
         private String from;
         private boolean isDone;
         private boolean isTruncated;
 
-        Collector(ObjectTree objects, String bucket, Wanted wanted) {
+        Collector(ObjectTree objects, String bucket, Query wanted) {
             this.objects = objects;
             this.bucket = bucket;
             this.wanted = wanted;
@@ -83,7 +83,7 @@ record VersionPage(List<Item> items, boolean isTruncated) {
 
         /** Returns how many keys to fetch, assuming that most have one version. See {@link ListingPage}. */
         int wanted() {
-            return wanted.groups.delimiter().isEmpty() ? wanted.most - items.size() + 2 : 0;
+            return wanted.groups.delimiter().isEmpty() ? wanted.maxKeys - items.size() + 2 : 0;
         }
 
         boolean take(String key, Optional<Entry> object, Optional<Entry> versions) throws IOException {
@@ -93,9 +93,9 @@ record VersionPage(List<Item> items, boolean isTruncated) {
             if (common.isEmpty()) {
                 String after = key.equals(wanted.key) ? wanted.version : "";
                 return objects.versions(new ObjectAddress(bucket, key), object, versions, after, (version, isLatest) ->
-                        items.size() == wanted.most ? stop(true) : items.add(new Item.Found(version, isLatest)));
+                        items.size() == wanted.maxKeys ? stop(true) : items.add(new Item.Found(version, isLatest)));
             }
-            if (items.size() == wanted.most) return stop(true);
+            if (items.size() == wanted.maxKeys) return stop(true);
             from = KeyGroups.after(common);
             items.add(new Item.CommonPrefix(common));
             return false;

@@ -14,7 +14,7 @@ import java.util.List;
 final class VersionedNames {
     /** The last name passed; initially the name at which the listing starts. */
     private String last;
-    private boolean hasBegun;
+    private boolean hasStarted;
 
     /**
      * Creates an instance.
@@ -27,7 +27,7 @@ final class VersionedNames {
 
     /** Returns whether a key has not been returned yet and does not sort before the first key. */
     boolean isNew(String key) {
-        return !last.startsWith(key) || (!hasBegun && last.length() == key.length());
+        return !last.startsWith(key) || (!hasStarted && last.length() == key.length());
     }
 
     /** Returns, in order, the keys that sort before a name but whose versions may be listed after it. */
@@ -44,8 +44,8 @@ final class VersionedNames {
     }
 
     /** Advances past a name. */
-    void passed(String name) {
+    void advancePast(String name) {
         last = name;
-        hasBegun = true;
+        hasStarted = true;
     }
 }

@@ -38,13 +38,13 @@ public record DefaultRetention(Mode mode, int days, int years) {
         return Optional.of(new DefaultRetention(mode, period(retention, "Days", MAX_DAYS), period(retention, "Years", MAX_YEARS)));
     }
 
-    private static int period(XmlElement retention, String name, int most) {
+    private static int period(XmlElement retention, String name, int max) {
         if (retention.child(name).isEmpty()) return 0;
         String text = retention.text(name);
         if (!text.matches("-?[0-9]{1,18}")) throw S3Error.MALFORMED_XML.failure(name + " must be a number");
         long number = Long.parseLong(text);
-        if (number >= 1 && number <= most) return (int) number;
-        throw S3Error.INVALID_RETENTION_PERIOD.failure(name + " must be from 1 to " + most + ", got " + text);
+        if (number >= 1 && number <= max) return (int) number;
+        throw S3Error.INVALID_RETENTION_PERIOD.failure(name + " must be from 1 to " + max + ", got " + text);
     }
 
     /** Returns a bucket's default retention, if any. */
@@ -63,12 +63,12 @@ public record DefaultRetention(Mode mode, int days, int years) {
     }
 
     /** Replaces a bucket's default retention. */
-    public static void put(Entry.Builder bucket, Optional<DefaultRetention> wanted) {
+    public static void put(Entry.Builder bucket, Optional<DefaultRetention> retention) {
         List.of(MODE, DAYS, YEARS).forEach(bucket::removeExtended);
-        if (wanted.isEmpty()) return;
-        bucket.putExtended(MODE, ByteString.copyFromUtf8(wanted.get().mode.name()));
-        if (wanted.get().days > 0) bucket.putExtended(DAYS, ByteString.copyFromUtf8(Integer.toString(wanted.get().days)));
-        if (wanted.get().years > 0) bucket.putExtended(YEARS, ByteString.copyFromUtf8(Integer.toString(wanted.get().years)));
+        if (retention.isEmpty()) return;
+        bucket.putExtended(MODE, ByteString.copyFromUtf8(retention.get().mode.name()));
+        if (retention.get().days > 0) bucket.putExtended(DAYS, ByteString.copyFromUtf8(Integer.toString(retention.get().days)));
+        if (retention.get().years > 0) bucket.putExtended(YEARS, ByteString.copyFromUtf8(Integer.toString(retention.get().years)));
     }
 
     /** Returns the setting as an {@code ObjectLockConfiguration} document. */

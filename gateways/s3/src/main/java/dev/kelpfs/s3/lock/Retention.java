@@ -42,7 +42,7 @@ public record Retention(Mode mode, Instant until) {
     static Optional<Instant> time(String text) {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException wrong) {
+        } catch (DateTimeParseException malformed) {
             return Optional.empty();
         }
     }
@@ -64,8 +64,8 @@ public record Retention(Mode mode, Instant until) {
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied
      */
     public void requireChange(Optional<Retention> next, Instant now, boolean mayBypass) {
-        boolean extendsIt = next.filter(each -> each.mode == mode && !each.until.isBefore(until)).isPresent();
-        if (!extendsIt && protects(now, mayBypass)) throw ObjectLock.denied();
+        boolean isExtension = next.filter(each -> each.mode == mode && !each.until.isBefore(until)).isPresent();
+        if (!isExtension && protects(now, mayBypass)) throw ObjectLock.denied();
     }
 
     boolean protects(Instant now, boolean mayBypass) {

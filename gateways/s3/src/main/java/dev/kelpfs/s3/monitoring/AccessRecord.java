@@ -104,13 +104,13 @@ public final class AccessRecord {
             String sent, String objectBytes, String total, String turnAround, String version) {
         String signature = exchange.signatureVersion();
         boolean isSigned = signature.startsWith("SigV");
-        String place = exchange.request.headers().contains("authorization") ? "AuthHeader" : "QueryString";
+        String authType = exchange.request.headers().contains("authorization") ? "AuthHeader" : "QueryString";
         lines.append(String.join(" ",
                 word(owner), word(exchange.bucket()), TIME.format(begin), word(exchange.remoteAddress()),
                 exchange.requesterArn().map(AccessRecord::word).orElse(NONE), exchange.id,
                 operation, key.isEmpty() ? NONE : UriEncoding.encode(key, true), uri, status, error, sent, objectBytes, total, turnAround,
                 quoted(header("referer")), quoted(header("user-agent")), word(version), NONE, isSigned ? signature : NONE, NONE,
-                isSigned ? place : NONE, word(header("host")), NONE, NONE, NONE)).append('\n');
+                isSigned ? authType : NONE, word(header("host")), NONE, NONE, NONE)).append('\n');
     }
 
     private String header(String name) {

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
-    private static final int MOST_WAITING = 10_000;
-    private static final int BATCH = 1000;
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final int MAX_QUEUED = 10_000;
+    private static final int BATCH_SIZE = 1000;
+    private static final Duration RETRY_BACKOFF = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** A destination for records. Used by a single thread. */
@@ -38,7 +38,7 @@ public final class AuditLog implements AutoCloseable {
     private final Sink sink;
     private final InstantSource clock;
     private final String hostId;
-    private final BlockingQueue<Map<String, Object>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<Map<String, Object>> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final AtomicLong dropped = new AtomicLong();
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-audit").unstarted(this::run);
     private volatile boolean closed;
@@ -64,16 +64,16 @@ public final class AuditLog implements AutoCloseable {
         Map<String, Object> record = record(exchange, outcome);
         put(record);
         for (String key : exchange.deletions) {
-            Map<String, Object> ofKey = new LinkedHashMap<>(record);
-            ofKey.put("key", key);
-            ofKey.put("operation", "BATCH.DELETE.OBJECT");
-            ofKey.put("status", 204L);
-            put(ofKey);
+            Map<String, Object> keyRecord = new LinkedHashMap<>(record);
+            keyRecord.put("key", key);
+            keyRecord.put("operation", "BATCH.DELETE.OBJECT");
+            keyRecord.put("status", 204L);
+            put(keyRecord);
         }
     }
 
     private void put(Map<String, Object> record) {
-        if (!waiting.offer(record)) dropped.incrementAndGet();
+        if (!queue.offer(record)) dropped.incrementAndGet();
     }
 
     private Map<String, Object> record(RequestContext exchange, Outcome outcome) {
@@ -108,22 +108,22 @@ public final class AuditLog implements AutoCloseable {
 
     private void run() {
         List<Map<String, Object>> batch = new ArrayList<>();
-        boolean isLost = false;
-        while (!closed || !waiting.isEmpty()) {
+        boolean isFailing = false;
+        while (!closed || !queue.isEmpty()) {
             try {
                 if (batch.isEmpty()) {
-                    batch.add(waiting.take());
-                    waiting.drainTo(batch, BATCH);
+                    batch.add(queue.take());
+                    queue.drainTo(batch, BATCH_SIZE);
                 }
                 sink.write(batch);
                 batch.clear();
-                isLost = false;
+                isFailing = false;
                 long lost = dropped.getAndSet(0);
                 if (lost > 0) LOG.error("dropped {} audit records because the target was unreachable for too long", lost);
             } catch (IOException failed) {
-                if (!isLost) LOG.error("cannot write the audit log; queueing records: {}", failed.getMessage());
-                isLost = true;
-                if (closed || !pause()) return;
+                if (!isFailing) LOG.error("cannot write the audit log; queueing records: {}", failed.getMessage());
+                isFailing = true;
+                if (closed || !backOff()) return;
             } catch (InterruptedException closing) {
                 // If closing, drain the queue before exiting.
                 if (!closed) return;
@@ -131,9 +131,9 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    private static boolean pause() {
+    private static boolean backOff() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_BACKOFF);
             return true;
         } catch (InterruptedException closing) {
             return false;

@@ -25,8 +25,8 @@ public record AuditSettings(String file, String host, int port, String tagPrefix
         Struct.Builder fields = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json, fields);
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("invalid JSON: " + wrong.getMessage(), wrong);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalArgumentException("invalid JSON: " + malformed.getMessage(), malformed);
         }
         String network = text(fields, "fluent_network");
         if (!network.isEmpty() && !network.equals("tcp")) throw new IllegalArgumentException("fluent_network must be tcp, got " + network);

@@ -28,12 +28,12 @@ public final class AuditTargets {
      * @param hostId identifies this gateway in the records
      */
     public static AuditLog start(AuditSettings settings, Disk disk, InstantSource clock, String hostId) {
-        AuditLog.Sink sink = settings.file().isEmpty() ? new Forward(settings) : new Lines(disk, LocalPath.of(settings.file()));
+        AuditLog.Sink sink = settings.file().isEmpty() ? new FluentdSink(settings) : new FileSink(disk, LocalPath.of(settings.file()));
         return AuditLog.start(sink, clock, hostId);
     }
 
     /** Appends to a file, reopening it for each batch so that it can be rotated at any time. */
-    private record Lines(Disk disk, Path path) implements AuditLog.Sink {
+    private record FileSink(Disk disk, Path path) implements AuditLog.Sink {
         @Override
         public void write(List<Map<String, Object>> records) throws IOException {
             StringBuilder lines = new StringBuilder();
@@ -62,7 +62,7 @@ public final class AuditTargets {
      * Sends records in the forward protocol's message mode: {@code [tag, time, record]} in MessagePack. Source:
      * https://github.com/fluent/fluentd/wiki/Forward-Protocol-Specification-v1
      */
-    private static final class Forward implements AuditLog.Sink {
+    private static final class FluentdSink implements AuditLog.Sink {
         private static final int TIMEOUT_MILLIS = 3_000;
         private static final int ARRAY_OF_3 = 0x93;
         private static final int MAP_16 = 0xde;
@@ -72,7 +72,7 @@ public final class AuditTargets {
         private final AuditSettings settings;
         private @Nullable Socket socket;
 
-        Forward(AuditSettings settings) {
+        FluentdSink(AuditSettings settings) {
             this.settings = settings;
         }
 
@@ -130,7 +130,7 @@ public final class AuditTargets {
         public void close() {
             try {
                 if (socket != null) socket.close();
-            } catch (IOException closedAlready) {
+            } catch (IOException ignored) {
                 // Nothing more to clean up.
             }
             socket = null;

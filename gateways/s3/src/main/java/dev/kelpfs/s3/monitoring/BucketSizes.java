@@ -33,26 +33,26 @@ public final class BucketSizes {
     private static final String PREFIX = "SeaweedFS_s3_bucket_";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     /** Cache lifetime, so that one scrape queries the master only once. */
-    private static final Duration KEPT = Duration.ofSeconds(5);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(5);
     /** Number of data shards in an erasure-coded volume; the remaining shards hold parity. */
     private static final int DATA_SHARDS = 10;
 
     private final Supplier<TopologyInfo> topology;
     private final Ticker ticker;
     private Map<String, Size> known = Map.of();
-    private long knownNanos;
+    private long cachedNanos;
 
     /** The size of one bucket. The first two fields exclude replication. */
     private static final class Size {
         private long bytes;
         private long files;
-        private long bytesOnDisks;
+        private long physicalBytes;
     }
 
     private BucketSizes(Supplier<TopologyInfo> topology, Ticker ticker) {
         this.topology = topology;
         this.ticker = ticker;
-        this.knownNanos = ticker.nanos() - KEPT.toNanos();
+        this.cachedNanos = ticker.nanos() - CACHE_TTL.toNanos();
     }
 
     /**
@@ -61,10 +61,10 @@ public final class BucketSizes {
      * @param masters queried in order until one responds
      */
     public static void register(PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
-        BucketSizes sizes = new BucketSizes(() -> ask(channels, masters), ticker);
+        BucketSizes sizes = new BucketSizes(() -> fetchTopology(channels, masters), ticker);
         sizes.register(registry, "size_bytes", "logical bytes stored in the bucket, excluding replication", size -> size.bytes);
         sizes.register(registry, "physical_size_bytes", "physical bytes on all disks, including replicas and garbage not yet vacuumed",
-                size -> size.bytesOnDisks);
+                size -> size.physicalBytes);
         sizes.register(registry, "object_count", "number of files on volume servers; a large object counts as several", size -> size.files);
     }
 
@@ -73,7 +73,7 @@ public final class BucketSizes {
                 .callback(gauge -> current().forEach((bucket, size) -> gauge.call((double) value.applyAsLong(size), bucket))).register(registry);
     }
 
-    private static TopologyInfo ask(RpcChannels channels, List<ServerAddress> masters) {
+    private static TopologyInfo fetchTopology(RpcChannels channels, List<ServerAddress> masters) {
         for (ServerAddress master : masters) {
             try {
                 return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -86,46 +86,46 @@ public final class BucketSizes {
     }
 
     private synchronized Map<String, Size> current() {
-        if (ticker.since(knownNanos).compareTo(KEPT) < 0) return known;
+        if (ticker.since(cachedNanos).compareTo(CACHE_TTL) < 0) return known;
         known = sum(topology.get());
-        knownNanos = ticker.nanos();
+        cachedNanos = ticker.nanos();
         return known;
     }
 
     private static Map<String, Size> sum(TopologyInfo topology) {
         Map<String, Size> sizes = new TreeMap<>();
         Map<Integer, VolumeInformationMessage> volumes = new HashMap<>();
-        Map<Integer, Long> codedFiles = new HashMap<>();
+        Map<Integer, Long> ecFiles = new HashMap<>();
         Map<Long, Long> dataShards = new HashMap<>();
         List<DataNodeInfo> nodes = topology.getDataCenterInfosList().stream().flatMap(center -> center.getRackInfosList().stream())
                 .flatMap(rack -> rack.getDataNodeInfosList().stream()).toList();
         for (DiskInfo disk : nodes.stream().flatMap(node -> node.getDiskInfosMap().values().stream()).toList()) {
             for (VolumeInformationMessage volume : disk.getVolumeInfosList()) {
                 Size size = sizes.computeIfAbsent(volume.getCollection(), unknown -> new Size());
-                size.bytesOnDisks += volume.getSize();
+                size.physicalBytes += volume.getSize();
                 if (volumes.putIfAbsent(volume.getId(), volume) != null) continue;
                 size.bytes += Math.max(0, volume.getSize() - volume.getDeletedByteCount());
                 size.files += Math.max(0, volume.getFileCount() - volume.getDeleteCount());
             }
-            for (VolumeEcShardInformationMessage coded : disk.getEcShardInfosList()) {
-                Size size = sizes.computeIfAbsent(coded.getCollection(), unknown -> new Size());
-                long files = Math.max(0, coded.getFileCount() - coded.getDeleteCount());
-                size.files += Math.max(0, files - codedFiles.getOrDefault(coded.getId(), 0L));
-                codedFiles.merge(coded.getId(), files, Math::max);
-                addShards(size, coded, dataShards);
+            for (VolumeEcShardInformationMessage ecVolume : disk.getEcShardInfosList()) {
+                Size size = sizes.computeIfAbsent(ecVolume.getCollection(), unknown -> new Size());
+                long files = Math.max(0, ecVolume.getFileCount() - ecVolume.getDeleteCount());
+                size.files += Math.max(0, files - ecFiles.getOrDefault(ecVolume.getId(), 0L));
+                ecFiles.merge(ecVolume.getId(), files, Math::max);
+                addShards(size, ecVolume, dataShards);
             }
         }
         sizes.remove("");
         return sizes;
     }
 
-    private static void addShards(Size size, VolumeEcShardInformationMessage coded, Map<Long, Long> known) {
+    private static void addShards(Size size, VolumeEcShardInformationMessage ecVolume, Map<Long, Long> known) {
         int at = 0;
-        for (int shard = 0; shard < Integer.SIZE && at < coded.getShardSizesCount(); shard++) {
-            if ((coded.getEcIndexBits() >>> shard & 1) == 0) continue;
-            long bytes = coded.getShardSizes(at++);
-            size.bytesOnDisks += bytes;
-            boolean isNew = known.putIfAbsent((long) coded.getId() << Integer.SIZE | shard, bytes) == null;
+        for (int shard = 0; shard < Integer.SIZE && at < ecVolume.getShardSizesCount(); shard++) {
+            if ((ecVolume.getEcIndexBits() >>> shard & 1) == 0) continue;
+            long bytes = ecVolume.getShardSizes(at++);
+            size.physicalBytes += bytes;
+            boolean isNew = known.putIfAbsent((long) ecVolume.getId() << Integer.SIZE | shard, bytes) == null;
             if (isNew && shard < DATA_SHARDS) size.bytes += bytes;
         }
     }

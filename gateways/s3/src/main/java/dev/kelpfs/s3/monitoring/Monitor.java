@@ -3,7 +3,7 @@ package dev.kelpfs.s3.monitoring;
 import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.filesystem.MemoryReads.WouldWaitException;
+import dev.kelpfs.filesystem.MemoryReads.WouldBlockException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Operation;
@@ -95,20 +95,20 @@ public final class Monitor {
     /** Runs a request handler, then counts and logs the request. */
     public Response observe(RequestContext exchange, Handling handling, Failures failures) throws Exception {
         long start = ticker.nanos();
-        GaugeDataPoint alike = requireNonNull(running.get(method(exchange)));
-        alike.inc();
+        GaugeDataPoint inFlight = requireNonNull(running.get(method(exchange)));
+        inFlight.inc();
         try {
             Response response = handling.run();
-            completed(exchange, new Outcome(response.status(), exchange.refusal, ""), ticker.nanos() - start);
+            completed(exchange, new Outcome(response.status(), exchange.rejectionCode, ""), ticker.nanos() - start);
             return response;
-        } catch (WouldWaitException again) {
+        } catch (WouldBlockException wouldBlock) {
             // The request will be retried on a thread that may block.
-            throw again;
+            throw wouldBlock;
         } catch (Exception failed) {
             completed(exchange, failures.of(failed), ticker.nanos() - start);
             throw failed;
         } finally {
-            alike.dec();
+            inFlight.dec();
         }
     }
 

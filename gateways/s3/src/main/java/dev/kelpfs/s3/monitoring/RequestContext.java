@@ -20,9 +20,9 @@ public final class RequestContext {
     Optional<Identity> requester = Optional.empty();
     /** The action of a non-S3 call, such as {@code iam:CreateUser}. */
     Optional<String> call = Optional.empty();
-    String refusal = "";
+    String rejectionCode = "";
     /** The missing permission and the deciding statement; empty if there is none. */
-    String why = "";
+    String denialReason = "";
     private Optional<Entry> settings = Optional.empty();
 
     /**
@@ -64,13 +64,13 @@ public final class RequestContext {
     }
 
     /** Records why access was denied, for operators. */
-    public void why(String reason) {
-        why = reason;
+    public void denialReason(String reason) {
+        denialReason = reason;
     }
 
     /** Records the error code of a request whose response already describes the error. */
-    public void refused(String errorCode) {
-        refusal = errorCode;
+    public void rejected(String errorCode) {
+        rejectionCode = errorCode;
     }
 
     /** Returns the caller's ARN, or empty for an anonymous request. */

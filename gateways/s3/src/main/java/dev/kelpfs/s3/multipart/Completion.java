@@ -66,12 +66,12 @@ public final class Completion {
     }
 
     public Response handle(S3Call call) throws IOException {
-        List<XmlElement> wanted = XmlElement.parse(call.document(), "CompleteMultipartUpload").children("Part");
-        if (wanted.isEmpty() || wanted.size() > Part.MAX_NUMBER) {
+        List<XmlElement> requested = XmlElement.parse(call.document(), "CompleteMultipartUpload").children("Part");
+        if (requested.isEmpty() || requested.size() > Part.MAX_NUMBER) {
             throw S3Error.MALFORMED_XML.failure("You must specify at least one part, and at most " + Part.MAX_NUMBER);
         }
         Optional<StoredObject> done = objects.find(call.address()).filter(object -> isResultOf(object, call));
-        StoredObject object = done.isPresent() ? done.get() : complete(call, wanted);
+        StoredObject object = done.isPresent() ? done.get() : complete(call, requested);
         XmlWriter xml = XmlWriter.document("CompleteMultipartUploadResult")
                 .text("Location", BucketHosts.url(call.request(), isSecure.test(call.request()), call.request().path()))
                 .text("Bucket", call.bucket()).text("Key", call.key()).text("ETag", object.quotedEtag());
@@ -87,19 +87,19 @@ public final class Completion {
         return ObjectAttributes.text(object.entry().getExtendedMap(), UPLOAD_ID).equals(call.parameter("uploadId"));
     }
 
-    private StoredObject complete(S3Call call, List<XmlElement> wanted) throws IOException {
+    private StoredObject complete(S3Call call, List<XmlElement> requested) throws IOException {
         EntryPath path = uploads.path(call);
-        Entry begun = uploads.require(call);
-        call.early().allow(head -> EncryptionAttributes.describe(head, begun.getExtendedMap()));
+        Entry initiated = uploads.require(call);
+        call.early().allow(head -> EncryptionAttributes.describe(head, initiated.getExtendedMap()));
         return objects.files().change(List.of(path, objects.path(call.address())), changes -> {
             Optional<StoredObject> current = objects.find(changes, call.address());
             // The client retried while its first request was still running.
             if (current.filter(object -> isResultOf(object, call)).isPresent()) return current.get();
             Entry upload = uploads.require(call);
             List<Part> all = uploads.parts(path);
-            List<Part> parts = select(call, all, wanted, DeclaredChecksum.of(upload));
-            StoredObject object = new StoredObject(call.key(), join(call, upload, parts));
-            CompletionChecks.requireWhole(call, object, parts);
+            List<Part> parts = select(call, all, requested, DeclaredChecksum.of(upload));
+            StoredObject object = new StoredObject(call.key(), assemble(call, upload, parts));
+            CompletionChecks.requireObject(call, object, parts);
             Conditions.requireWritable(call.request(), current);
             StoredObject stored = objects.put(changes, call.address(), object.entry());
             Set<Part> used = new HashSet<>(parts);
@@ -111,12 +111,12 @@ public final class Completion {
         });
     }
 
-    private static List<Part> select(S3Call call, List<Part> all, List<XmlElement> wanted, Optional<DeclaredChecksum> declared) {
-        boolean needsChecksums = CompletionChecks.needsChecksums(call, wanted, declared);
+    private static List<Part> select(S3Call call, List<Part> all, List<XmlElement> requested, Optional<DeclaredChecksum> declared) {
+        boolean needsChecksums = CompletionChecks.needsChecksums(call, requested, declared);
         List<Part> parts = new ArrayList<>();
         int next = 0;
         int last = 0;
-        for (XmlElement each : wanted) {
+        for (XmlElement each : requested) {
             boolean isPart = each.text("PartNumber").matches("[0-9]{1,9}") && !each.text("ETag").isEmpty();
             if (!isPart) throw S3Error.MALFORMED_XML.failure("each part requires a PartNumber and an ETag");
             int number = (int) Math.min(Integer.MAX_VALUE, Numbers.atLeast(1, "PartNumber", each.text("PartNumber")));
@@ -143,7 +143,7 @@ public final class Completion {
         return parts;
     }
 
-    private Entry join(S3Call call, Entry upload, List<Part> parts) {
+    private Entry assemble(S3Call call, Entry upload, List<Part> parts) {
         Entry.Builder object = Entry.newBuilder();
         Optional<PartChecksums> checksums =
                 DeclaredChecksum.of(upload).map(each -> new PartChecksums(each.algorithm(), each.isComposite()));
@@ -168,7 +168,7 @@ public final class Completion {
         Map<String, ByteString> attributes = new LinkedHashMap<>(upload.getExtendedMap());
         attributes.remove(MultipartUploads.KEY);
         EncryptionAttributes.join(attributes, parts.stream().map(part -> part.content().entry()).toList());
-        checksums.ifPresent(sums -> ObjectAttributes.putChecksum(attributes, sums.whole()));
+        checksums.ifPresent(sums -> ObjectAttributes.putChecksum(attributes, sums.result()));
         attributes.put(ObjectAttributes.ETAG, ObjectAttributes.bytes(HexFormat.of().formatHex(digests.digest()) + "-" + parts.size()));
         attributes.put(UPLOAD_ID, ObjectAttributes.bytes(call.parameter("uploadId")));
         attributes.put(PART_COUNT, ObjectAttributes.bytes(Integer.toString(parts.size())));

@@ -28,10 +28,10 @@ final class CompletionChecks {
      * composite and the request includes any checksum at all. Amazon S3 always requires them, but SeaweedFS clients
      * send none.
      */
-    static boolean needsChecksums(S3Call call, List<XmlElement> wanted, Optional<DeclaredChecksum> declared) {
+    static boolean needsChecksums(S3Call call, List<XmlElement> requested, Optional<DeclaredChecksum> declared) {
         if (declared.isEmpty() || !declared.get().isComposite()) return false;
         ChecksumAlgorithm algorithm = declared.get().algorithm();
-        return !call.header(algorithm.header()).isEmpty() || wanted.stream().anyMatch(each -> each.child(algorithm.element()).isPresent());
+        return !call.header(algorithm.header()).isEmpty() || requested.stream().anyMatch(each -> each.child(algorithm.element()).isPresent());
     }
 
     /**
@@ -42,13 +42,13 @@ final class CompletionChecks {
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidPart on a checksum mismatch, or InvalidRequest if one is
      *     missing
      */
-    static void requirePart(Part part, XmlElement wanted, Optional<DeclaredChecksum> declared, boolean needsChecksum) {
+    static void requirePart(Part part, XmlElement requested, Optional<DeclaredChecksum> declared, boolean needsChecksum) {
         Optional<ObjectChecksum> stored = part.checksum();
         if (declared.isPresent() && stored.map(ObjectChecksum::algorithm).filter(declared.get().algorithm()::equals).isEmpty()) {
             throw S3Error.INVALID_PART.failure("part " + part.number() + " has no " + declared.get().algorithm() + " checksum");
         }
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
-            String sent = wanted.text(algorithm.element());
+            String sent = requested.text(algorithm.element());
             if (sent.isEmpty() && needsChecksum && declared.orElseThrow().algorithm() == algorithm) {
                 throw S3Error.INVALID_REQUEST.failure("The upload was created using a " + algorithm + " checksum. The complete request "
                         + "must include the checksum for each part. It was missing for part " + part.number() + " in the request.");
@@ -69,7 +69,7 @@ final class CompletionChecks {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception BadDigest or InvalidRequest
      */
-    static void requireWhole(S3Call call, StoredObject object, List<Part> parts) {
+    static void requireObject(S3Call call, StoredObject object, List<Part> parts) {
         String size = call.header("x-amz-mp-object-size");
         if (!size.isEmpty() && Numbers.atLeast(0, "x-amz-mp-object-size", size) != object.bytes()) {
             throw S3Error.INVALID_REQUEST.failure("x-amz-mp-object-size is " + size + ", but the parts total " + object.bytes() + " bytes");
@@ -82,9 +82,9 @@ final class CompletionChecks {
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
             String sent = call.header(algorithm.header());
             if (sent.isEmpty()) continue;
-            algorithm.requirePossible(sent.replaceFirst("-[0-9]+$", ""));
+            algorithm.requireWellFormed(sent.replaceFirst("-[0-9]+$", ""));
             boolean isComposite = type.equals("COMPOSITE") || sent.contains("-") || !algorithm.isLinear();
-            String actual = known.filter(sum -> sum.algorithm() == algorithm).orElseGet(() -> join(algorithm, isComposite, parts)).value();
+            String actual = known.filter(sum -> sum.algorithm() == algorithm).orElseGet(() -> combine(algorithm, isComposite, parts)).value();
             // A composite checksum may be sent with or without the part count.
             if (!sent.equals(actual) && !actual.startsWith(sent + "-")) {
                 throw S3Error.BAD_DIGEST.failure("The " + algorithm + " you specified did not match the calculated checksum.");
@@ -96,13 +96,13 @@ final class CompletionChecks {
      * Computes the checksum of an upload that was created without an algorithm but whose parts have checksums anyway,
      * because SDKs send them by default.
      */
-    private static ObjectChecksum join(ChecksumAlgorithm algorithm, boolean isComposite, List<Part> parts) {
+    private static ObjectChecksum combine(ChecksumAlgorithm algorithm, boolean isComposite, List<Part> parts) {
         PartChecksums sums = new PartChecksums(algorithm, isComposite);
         for (Part part : parts) {
             ObjectChecksum stored = part.checksum().filter(sum -> sum.algorithm() == algorithm)
                     .orElseThrow(() -> notStored(part, algorithm));
             sums.add(stored, part.content().bytes());
         }
-        return sums.whole();
+        return sums.result();
     }
 }

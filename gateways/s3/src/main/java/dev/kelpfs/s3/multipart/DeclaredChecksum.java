@@ -32,12 +32,12 @@ record DeclaredChecksum(ChecksumAlgorithm algorithm, boolean isComposite) {
             case "FULL_OBJECT" -> false;
             default -> throw S3Error.INVALID_REQUEST.failure("x-amz-checksum-type must be COMPOSITE or FULL_OBJECT, got " + type);
         };
-        boolean isPossible = switch (algorithm) {
+        boolean isSupported = switch (algorithm) {
             case CRC32, CRC32C -> true;
             case CRC64NVME -> !isComposite;
             case SHA1, SHA256 -> isComposite;
         };
-        if (!isPossible) {
+        if (!isSupported) {
             throw S3Error.INVALID_REQUEST.failure("The checksum type " + type + " cannot be used with the algorithm " + name);
         }
         return Optional.of(new DeclaredChecksum(algorithm, isComposite));

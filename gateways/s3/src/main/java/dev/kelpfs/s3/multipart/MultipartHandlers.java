@@ -53,7 +53,7 @@ public final class MultipartHandlers {
         Entry bucket = objects.requireBucket(call.bucket());
         Map<String, ByteString> attributes = owners.of(call.request().headers(), call.caller(), call.bucket());
         attributes.put(MultipartUploads.KEY, ByteString.copyFromUtf8(call.key()));
-        attributes.putAll(encryption.forObject(call.request().headers(), bucket).ofUpload());
+        attributes.putAll(encryption.forObject(call.request().headers(), bucket).uploadAttributes());
         Optional<DeclaredChecksum> checksum = DeclaredChecksum.of(call.request());
         checksum.ifPresent(declared -> declared.putInto(attributes));
         String type = call.header("content-type");

@@ -47,7 +47,7 @@ final class MultipartUploads {
      */
     private static String id(S3Call call) {
         String id = call.parameter("uploadId");
-        if (!UploadId.fits(id, call.key())) throw missing(id);
+        if (!UploadId.belongsTo(id, call.key())) throw missing(id);
         return id;
     }
 

@@ -15,11 +15,11 @@ import java.util.Optional;
 record Part(int number, StoredObject content) {
     static final int MAX_NUMBER = 10_000;
 
-    private static final String END = ".part";
+    private static final String SUFFIX = ".part";
 
     /** Returns a part's file name. Uploading the part again overwrites the file. */
     static String fileName(int number) {
-        return String.format(Locale.ROOT, "%04d_upload", number) + END;
+        return String.format(Locale.ROOT, "%04d_upload", number) + SUFFIX;
     }
 
     /**
@@ -29,7 +29,7 @@ record Part(int number, StoredObject content) {
     static Optional<Part> of(Entry entry) {
         String name = entry.getName();
         int end = name.indexOf('_');
-        if (!name.endsWith(END) || end < 1 || end > 5 || !name.substring(0, end).chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (!name.endsWith(SUFFIX) || end < 1 || end > 5 || !name.substring(0, end).chars().allMatch(c -> c >= '0' && c <= '9')) {
             return Optional.empty();
         }
         return Optional.of(new Part(Integer.parseInt(name.substring(0, end)), new StoredObject("", entry)));

@@ -3,11 +3,11 @@ package dev.kelpfs.s3.multipart;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.ChecksumAlgorithm;
-import dev.kelpfs.s3.body.SummedStream;
+import dev.kelpfs.s3.body.ChecksumStream;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.encryption.EncryptionAttributes;
 import dev.kelpfs.s3.object.CopySource;
-import dev.kelpfs.s3.object.Copying;
+import dev.kelpfs.s3.object.CopyHandler;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
@@ -53,11 +53,11 @@ public final class PartCopy {
             }
             count = last - from + 1;
         }
-        Optional<ChecksumAlgorithm> wanted = DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm);
+        Optional<ChecksumAlgorithm> algorithm = DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm);
         call.early().allow(head -> EncryptionAttributes.describe(CopySource.describe(head, source), upload.getExtendedMap()));
-        try (SummedStream content = new SummedStream(plain.open(from, count), wanted)) {
+        try (ChecksumStream content = new ChecksumStream(plain.open(from, count), algorithm)) {
             StoredObject part = parts.write(call, number, upload, content, count, content::checksum);
-            Response response = XmlResponses.of(Copying.describe(XmlWriter.document("CopyPartResult"), part, content.checksum()));
+            Response response = XmlResponses.of(CopyHandler.describe(XmlWriter.document("CopyPartResult"), part, content.checksum()));
             EncryptionAttributes.describe(response, part.entry().getExtendedMap());
             return CopySource.describe(response, source);
         }

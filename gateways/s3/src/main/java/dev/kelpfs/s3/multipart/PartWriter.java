@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.multipart;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
@@ -63,7 +63,7 @@ public final class PartWriter {
             throws IOException {
         FileTree files = objects.files();
         EntryPath path = uploads.path(call).child(Part.fileName(number));
-        WriteTerms terms = WriteTerms.of(upload.getAttributes().getMime(), expectedBytes);
+        WriteSpec terms = WriteSpec.of(upload.getAttributes().getMime(), expectedBytes);
         // Use the object's placement, since the object will take over the data.
         return encryption.forPart(call.request().headers(), upload).write(
                 files, objects.path(call.address()), content, terms, stored -> entry(stored, checksum.get()),

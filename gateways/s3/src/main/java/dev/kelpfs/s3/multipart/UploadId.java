@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Upload IDs, which consist of the key's SHA-1 in hex, an underscore and 32 random hex digits. */
 final class UploadId {
-    private static final Pattern SHAPE = Pattern.compile("[0-9a-f]{40}(_[0-9a-f]{32})?");
+    private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{40}(_[0-9a-f]{32})?");
     private static final int RANDOM_BYTES = 16;
 
     private UploadId() {}
@@ -21,8 +21,8 @@ final class UploadId {
     }
 
     /** Returns whether an ID belongs to an upload of the given key. */
-    static boolean fits(String id, String key) {
-        return SHAPE.matcher(id).matches() && id.startsWith(hash(key));
+    static boolean belongsTo(String id, String key) {
+        return FORMAT.matcher(id).matches() && id.startsWith(hash(key));
     }
 
     private static String hash(String key) {

@@ -28,10 +28,10 @@ public final class UploadListings {
 
     private final ObjectTree objects;
     private final MultipartUploads uploads;
-    private final AclRequests lists;
+    private final AclRequests acls;
 
-    public UploadListings(ObjectTree objects, AclRequests lists) {
-        this.lists = lists;
+    public UploadListings(ObjectTree objects, AclRequests acls) {
+        this.acls = acls;
         this.objects = objects;
         this.uploads = new MultipartUploads(objects);
     }
@@ -45,20 +45,20 @@ public final class UploadListings {
 
     public Response parts(S3Call call) throws IOException {
         Entry upload = uploads.require(call);
-        int most = Numbers.limit(call.parameters(), "max-parts", MAX_PAGE);
+        int limit = Numbers.limit(call.parameters(), "max-parts", MAX_PAGE);
         String marker = call.parameter("part-number-marker");
         long after = marker.isEmpty() ? 0 : Numbers.atLeast(0, "part-number-marker", marker);
         List<Part> rest = uploads.parts(uploads.path(call)).stream().filter(part -> part.number() > after).toList();
-        List<Part> shown = rest.subList(0, Math.min(most, rest.size()));
+        List<Part> page = rest.subList(0, Math.min(limit, rest.size()));
         XmlWriter xml = XmlWriter.document("ListPartsResult")
                 .text("Bucket", call.bucket()).text("Key", call.key()).text("UploadId", call.parameter("uploadId"))
-                .text("PartNumberMarker", after).text("MaxParts", most).text("IsTruncated", shown.size() < rest.size());
-        if (!shown.isEmpty()) xml.text("NextPartNumberMarker", shown.getLast().number());
+                .text("PartNumberMarker", after).text("MaxParts", limit).text("IsTruncated", page.size() < rest.size());
+        if (!page.isEmpty()) xml.text("NextPartNumberMarker", page.getLast().number());
         owners(xml, new StoredObject(call.key(), upload).owner());
         xml.text("StorageClass", new StoredObject(call.key(), upload).storageClass());
         DeclaredChecksum.of(upload).ifPresent(
                 declared -> xml.text("ChecksumAlgorithm", declared.algorithm().name()).text("ChecksumType", declared.type()));
-        for (Part part : shown) {
+        for (Part part : page) {
             xml.open("Part").text("PartNumber", part.number()).text("LastModified", XmlResponses.time(part.content().modified()))
                     .text("ETag", part.content().quotedEtag()).text("Size", part.content().bytes());
             part.checksum().ifPresent(sum -> xml.text(sum.algorithm().element(), sum.value()));
@@ -68,35 +68,35 @@ public final class UploadListings {
     }
 
     private void owners(XmlWriter xml, String owner) {
-        for (String role : List.of("Initiator", "Owner")) lists.describe(xml, role, owner);
+        for (String role : List.of("Initiator", "Owner")) acls.describe(xml, role, owner);
     }
 
     public Response uploads(S3Call call) throws IOException {
         objects.requireBucket(call.bucket());
-        KeyEncoding names = KeyEncoding.of(call.parameters());
-        int most = Numbers.limit(call.parameters(), "max-uploads", MAX_PAGE);
-        NavigableMap<Listed, Entry> found = find(call, most);
-        boolean isTruncated = found.size() > most;
+        KeyEncoding encoding = KeyEncoding.of(call.parameters());
+        int limit = Numbers.limit(call.parameters(), "max-uploads", MAX_PAGE);
+        NavigableMap<Listed, Entry> found = find(call, limit);
+        boolean isTruncated = found.size() > limit;
         if (isTruncated) found.pollLastEntry();
         XmlWriter xml = XmlWriter.document("ListMultipartUploadsResult")
-                .text("Bucket", call.bucket()).text("KeyMarker", names.write(call.parameter("key-marker")))
-                .text("UploadIdMarker", call.parameter("upload-id-marker")).text("Prefix", names.write(call.parameter("prefix")))
-                .text("MaxUploads", most).text("IsTruncated", isTruncated);
-        if (!call.parameter("delimiter").isEmpty()) xml.text("Delimiter", names.write(call.parameter("delimiter")));
-        names.declare(xml);
+                .text("Bucket", call.bucket()).text("KeyMarker", encoding.write(call.parameter("key-marker")))
+                .text("UploadIdMarker", call.parameter("upload-id-marker")).text("Prefix", encoding.write(call.parameter("prefix")))
+                .text("MaxUploads", limit).text("IsTruncated", isTruncated);
+        if (!call.parameter("delimiter").isEmpty()) xml.text("Delimiter", encoding.write(call.parameter("delimiter")));
+        encoding.declare(xml);
         if (isTruncated && !found.isEmpty()) {
-            xml.text("NextKeyMarker", names.write(found.lastKey().key)).text("NextUploadIdMarker", found.lastKey().id);
+            xml.text("NextKeyMarker", encoding.write(found.lastKey().key)).text("NextUploadIdMarker", found.lastKey().id);
         }
         found.forEach((listed, upload) -> {
             if (listed.id.isEmpty()) return;
-            StoredObject begun = new StoredObject(listed.key, upload);
-            xml.open("Upload").text("Key", names.write(listed.key)).text("UploadId", listed.id);
-            owners(xml, begun.owner());
-            xml.text("StorageClass", begun.storageClass())
+            StoredObject pending = new StoredObject(listed.key, upload);
+            xml.open("Upload").text("Key", encoding.write(listed.key)).text("UploadId", listed.id);
+            owners(xml, pending.owner());
+            xml.text("StorageClass", pending.storageClass())
                     .text("Initiated", XmlResponses.time(Instant.ofEpochSecond(upload.getAttributes().getCrtime()))).close();
         });
         found.keySet().stream().filter(listed -> listed.id.isEmpty())
-                .forEach(listed -> xml.open("CommonPrefixes").text("Prefix", names.write(listed.key)).close());
+                .forEach(listed -> xml.open("CommonPrefixes").text("Prefix", encoding.write(listed.key)).close());
         return XmlResponses.of(xml);
     }
 
@@ -104,7 +104,7 @@ public final class UploadListings {
      * Returns the first page of uploads after the marker, plus one more if there is one. Uploads are stored in ID
      * order, so all of them must be read.
      */
-    private NavigableMap<Listed, Entry> find(S3Call call, int most) throws IOException {
+    private NavigableMap<Listed, Entry> find(S3Call call, int limit) throws IOException {
         String prefix = call.parameter("prefix");
         String delimiter = call.parameter("delimiter");
         Listed marker = new Listed(call.parameter("key-marker"), call.parameter("upload-id-marker"));
@@ -112,19 +112,19 @@ public final class UploadListings {
         objects.files().list(uploads.directory(call.bucket()), NameRange.ALL, entry -> {
             String key = MultipartUploads.key(entry);
             boolean isUpload = EntryMode.isDirectory(entry) && !key.isEmpty();
-            if (!isUpload || !key.startsWith(prefix) || !isBehind(key, entry.getName(), marker)) return true;
+            if (!isUpload || !key.startsWith(prefix) || !isAfter(key, entry.getName(), marker)) return true;
             int end = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
             Listed listed = end < 0 ? new Listed(key, entry.getName()) : new Listed(key.substring(0, end + delimiter.length()), "");
-            if (end >= 0 && !isBehind(listed.key, "", marker)) return true;
+            if (end >= 0 && !isAfter(listed.key, "", marker)) return true;
             found.put(listed, entry);
-            if (found.size() > most + 1) found.pollLastEntry();
+            if (found.size() > limit + 1) found.pollLastEntry();
             return true;
         });
         return found;
     }
 
     /** Returns whether an upload sorts after the marker. A marker without an ID skips all uploads of its key. */
-    private static boolean isBehind(String key, String id, Listed marker) {
+    private static boolean isAfter(String key, String id, Listed marker) {
         int order = NameOrder.BY_BYTES.compare(key, marker.key);
         return order > 0 || (order == 0 && !marker.id.isEmpty() && id.compareTo(marker.id) > 0);
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Runs a {@link Delivery} for each configured target, and follows changes to the configuration. */
 public final class Deliveries implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
-    private static final int MOST_TARGETS = 100;
+    private static final int MAX_TARGETS = 100;
 
     private final TargetDefinitions definitions;
     private final EventTargets targets;
@@ -62,16 +62,16 @@ public final class Deliveries implements AutoCloseable {
     }
 
     private void apply(List<TargetDefinition> all) {
-        if (all.size() > MOST_TARGETS) {
-            LOG.error("{} event targets are defined; only the first {} receive events", all.size(), MOST_TARGETS);
+        if (all.size() > MAX_TARGETS) {
+            LOG.error("{} event targets are defined; only the first {} receive events", all.size(), MAX_TARGETS);
         }
-        List<TargetDefinition> wanted = all.subList(0, Math.min(all.size(), MOST_TARGETS));
+        List<TargetDefinition> active = all.subList(0, Math.min(all.size(), MAX_TARGETS));
         running.entrySet().removeIf(each -> {
-            boolean isOld = !wanted.contains(each.getKey());
-            if (isOld) each.getValue().close();
-            return isOld;
+            boolean isRemoved = !active.contains(each.getKey());
+            if (isRemoved) each.getValue().close();
+            return isRemoved;
         });
-        for (TargetDefinition each : wanted) {
+        for (TargetDefinition each : active) {
             running.computeIfAbsent(each, added -> new Delivery(added, targets, definitions.files(), gateway, ticker));
         }
     }

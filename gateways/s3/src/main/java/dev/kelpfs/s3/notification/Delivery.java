@@ -22,18 +22,18 @@ import org.slf4j.LoggerFactory;
  */
 final class Delivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     /** Delay before retrying an unusable target, whose host name may resolve later. */
-    private static final Duration RETRY = Duration.ofMinutes(1);
-    private static final long MOST_NANOS_BETWEEN_WRITES = Duration.ofSeconds(13).toNanos();
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+    private static final long MAX_CHECKPOINT_INTERVAL_NANOS = Duration.ofSeconds(13).toNanos();
     /** Allowed clock skew between the client that defines a target and the filer. */
     private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
     /**
      * Maximum look-back when a delivery first starts. Rules are created through gateways, so a target that had no
      * delivery for longer than this had no rules either.
      */
-    private static final long MOST_NANOS_BEFORE_START = Duration.ofHours(1).toNanos();
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    private static final long MAX_LOOKBACK_NANOS = Duration.ofHours(1).toNanos();
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final TargetDefinition definition;
     private final EventTargets targets;
@@ -45,8 +45,8 @@ final class Delivery implements AutoCloseable {
     private volatile String reported = "";
 
     /** One period in which this gateway holds the lease. */
-    private final class Turn {
-        private final Lanes lanes;
+    private final class Term {
+        private final EventDispatcher dispatcher;
         private final WatchedBuckets buckets = new WatchedBuckets(files.buckets(), definition.id());
         private final ObjectChanges changes = new ObjectChanges(files.buckets());
         private long readNanos;
@@ -58,52 +58,52 @@ final class Delivery implements AutoCloseable {
         private long writtenCount;
         private long writtenNanos = ticker.nanos();
 
-        Turn(Progress start, EventTarget target) throws IOException {
+        Term(Progress start, EventTarget target) throws IOException {
             readNanos = start.nanos();
             written = start;
             buckets.restore(start.buckets());
-            lanes = new Lanes(definition.id(), target, record::isHeld, start.nanos(), ticker);
+            dispatcher = new EventDispatcher(definition.id(), target, record::isHeld, start.nanos(), ticker);
         }
 
         /** Runs until the thread is interrupted, which also happens when another gateway takes over. */
         void run() throws InterruptedException {
             Thread self = Thread.currentThread();
-            Thread keeper = Thread.ofVirtual().name("kelp-s3-events-" + definition.id() + "-keeper").start(() -> {
-                if (keep()) self.interrupt();
+            Thread checkpointer = Thread.ofVirtual().name("kelp-s3-events-" + definition.id() + "-keeper").start(() -> {
+                if (checkpointLoop()) self.interrupt();
             });
             try {
                 while (true) {
                     follow();
-                    ticker.sleep(PAUSE);
+                    ticker.sleep(POLL_INTERVAL);
                 }
             } finally {
-                keeper.interrupt();
-                lanes.close();
+                checkpointer.interrupt();
+                dispatcher.close();
             }
         }
 
         private void follow() throws InterruptedException {
             try {
                 files.follow(readNanos, this::next);
-            } catch (ForgottenChangesException late) {
+            } catch (ForgottenChangesException expired) {
                 LOG.error("events for target {} were lost: it accepted none for so long that the filer discarded the" + " changes after {} ({})",
-                        definition.id(), readNanos, late.getMessage());
-                forget();
-            } catch (IOException | RuntimeException away) {
+                        definition.id(), readNanos, expired.getMessage());
+                resetPosition();
+            } catch (IOException | RuntimeException unreachable) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                report("cannot read the change log: " + away.getMessage());
+                report("cannot read the change log: " + unreachable.getMessage());
             }
         }
 
         /** Resumes from the oldest available change, with the current rules. */
-        private synchronized void forget() throws InterruptedException {
+        private synchronized void resetPosition() throws InterruptedException {
             try {
                 buckets.readAt(files, files.latestChange());
                 ruleChanges++;
                 readNanos = 0;
-            } catch (IOException | RuntimeException away) {
+            } catch (IOException | RuntimeException unreachable) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                report("cannot read the rules: " + away.getMessage());
+                report("cannot read the rules: " + unreachable.getMessage());
             }
         }
 
@@ -114,30 +114,30 @@ final class Delivery implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("event delivery is stopping");
             }
-            lanes.passed(message.getTsNs());
+            dispatcher.advanceTo(message.getTsNs());
             readNanos = message.getTsNs();
             reported = "";
         }
 
         private void take(SubscribeMetadataResponse message) throws InterruptedException {
-            if (!buckets.isOfBucket(message)) {
+            if (!buckets.isBucketChange(message)) {
                 for (ObjectEvent event : changes.of(message)) {
                     Optional<String> json = buckets.message(event);
-                    if (json.isPresent()) lanes.add(event.bucket() + "/" + event.key(), json.get(), message.getTsNs());
+                    if (json.isPresent()) dispatcher.add(event.bucket() + "/" + event.key(), json.get(), message.getTsNs());
                 }
             } else if (buckets.changesRules(message)) {
                 // The rules are checkpointed together with the time up to which everything was sent under the old ones.
-                lanes.awaitAll();
+                dispatcher.awaitAll();
                 Optional<String> test;
                 synchronized (this) {
                     test = buckets.apply(message);
                     ruleChanges++;
-                    lanes.passed(message.getTsNs() - 1);
+                    dispatcher.advanceTo(message.getTsNs() - 1);
                 }
                 if (test.isPresent()) {
-                    lanes.add("", test.get(), message.getTsNs());
+                    dispatcher.add("", test.get(), message.getTsNs());
                     // Object events use other queues and could otherwise overtake the test event.
-                    lanes.awaitAll();
+                    dispatcher.awaitAll();
                 }
             }
         }
@@ -147,10 +147,10 @@ final class Delivery implements AutoCloseable {
          *
          * @return whether another gateway has taken over
          */
-        private boolean keep() {
+        private boolean checkpointLoop() {
             try {
                 while (true) {
-                    ticker.sleep(PAUSE);
+                    ticker.sleep(POLL_INTERVAL);
                     try {
                         if (!write(false)) return true;
                     } catch (IOException | RuntimeException unreachable) {
@@ -165,17 +165,17 @@ final class Delivery implements AutoCloseable {
         private synchronized boolean write(boolean isEnd) throws IOException {
             boolean hasNewRules = ruleChanges != writtenChanges;
             Progress progress = new Progress(
-                    lanes.sentNanos(), hasNewRules ? buckets.stored() : written.buckets(), lanes.problem());
-            long count = lanes.count();
+                    dispatcher.sentNanos(), hasNewRules ? buckets.stored() : written.buckets(), dispatcher.problem());
+            long count = dispatcher.count();
             boolean isDue = isEnd || hasNewRules || count != writtenCount || !progress.problem().equals(written.problem())
-                    || ticker.nanos() - writtenNanos >= MOST_NANOS_BETWEEN_WRITES;
+                    || ticker.nanos() - writtenNanos >= MAX_CHECKPOINT_INTERVAL_NANOS;
             if (!isDue) return true;
-            boolean isMine = record.save(progress, hasNewRules, isEnd);
+            boolean isHolder = record.save(progress, hasNewRules, isEnd);
             written = progress;
             writtenCount = count;
             writtenChanges = ruleChanges;
             writtenNanos = ticker.nanos();
-            return isMine;
+            return isHolder;
         }
     }
 
@@ -196,50 +196,50 @@ final class Delivery implements AutoCloseable {
     private void run() {
         while (!isClosed) {
             try {
-                tryTurn();
-                if (!isClosed) ticker.sleep(PAUSE);
-            } catch (InterruptedException over) {
+                tryRunTerm();
+                if (!isClosed) ticker.sleep(POLL_INTERVAL);
+            } catch (InterruptedException interrupted) {
                 // Either closing, or another gateway took over and this one returns to standby.
             }
         }
     }
 
-    private void tryTurn() throws InterruptedException {
+    private void tryRunTerm() throws InterruptedException {
         try {
-            turn();
+            term();
         } catch (IOException | RuntimeException failed) {
             report(String.valueOf(failed.getMessage()));
         }
     }
 
-    private void turn() throws IOException, InterruptedException {
-        Optional<Progress> start = record.take(this::first);
+    private void term() throws IOException, InterruptedException {
+        Optional<Progress> start = record.acquire(this::initialProgress);
         if (start.isEmpty()) return;
         EventTarget target;
         try {
             target = targets.open(definition);
-        } catch (IOException | RuntimeException wrong) {
-            report(String.valueOf(wrong.getMessage()));
+        } catch (IOException | RuntimeException unusable) {
+            report(String.valueOf(unusable.getMessage()));
             record.save(new Progress(start.get().nanos(), start.get().buckets(), reported), false, true);
-            ticker.sleep(RETRY);
+            ticker.sleep(RETRY_DELAY);
             return;
         }
         try (target) {
-            Turn turn = new Turn(start.get(), target);
+            Term term = new Term(start.get(), target);
             try {
-                turn.run();
+                term.run();
             } finally {
                 // Clear the interrupt, or the call to the filer would fail.
                 Thread.interrupted();
-                turn.write(true);
+                term.write(true);
             }
         }
     }
 
     /** Returns the initial progress. No rule can have referred to the target before it was defined. */
-    private Progress first() throws IOException {
+    private Progress initialProgress() throws IOException {
         long latest = files.latestChange();
-        long start = Math.clamp(definition.createdNanos() - SKEW_NANOS, latest - MOST_NANOS_BEFORE_START, latest - SKEW_NANOS);
+        long start = Math.clamp(definition.createdNanos() - SKEW_NANOS, latest - MAX_LOOKBACK_NANOS, latest - SKEW_NANOS);
         WatchedBuckets buckets = new WatchedBuckets(files.buckets(), definition.id());
         buckets.readAt(files, start);
         return new Progress(start, buckets.stored(), "");
@@ -255,7 +255,7 @@ final class Delivery implements AutoCloseable {
         isClosed = true;
         thread.interrupt();
         try {
-            if (!thread.join(STOP_LIMIT)) LOG.warn("timed out stopping event delivery to {}", definition.id());
+            if (!thread.join(STOP_TIMEOUT)) LOG.warn("timed out stopping event delivery to {}", definition.id());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -23,12 +23,12 @@ import java.util.Optional;
 final class DeliveryRecord {
     static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/event-deliveries");
     /** A holder that has not renewed the lease for this long is considered dead. */
-    private static final long SILENCE_NANOS = Duration.ofSeconds(90).toNanos();
+    private static final long LEASE_TIMEOUT_NANOS = Duration.ofSeconds(90).toNanos();
     /**
      * A holder that could not renew for this long must not start a send, because another gateway may soon take over. A
      * send finishes within 60 s.
      */
-    private static final long HELD_NANOS = Duration.ofSeconds(25).toNanos();
+    private static final long SEND_WINDOW_NANOS = Duration.ofSeconds(25).toNanos();
     private static final String HOLDER = "holder";
     private static final String WRITES = "writes";
     static final String POSITION = "position";
@@ -42,8 +42,8 @@ final class DeliveryRecord {
     private final String self;
     private final Ticker ticker;
     /** The last renewal observed from another gateway, and when it was first observed. */
-    private String heard = "";
-    private long heardNanos;
+    private String lastRenewal = "";
+    private long lastRenewalNanos;
     private volatile long writtenNanos;
 
     /**
@@ -61,7 +61,7 @@ final class DeliveryRecord {
 
     /** Supplies the initial progress of a new delivery. */
     @FunctionalInterface
-    interface First {
+    interface InitialProgress {
         Progress progress() throws IOException;
     }
 
@@ -83,36 +83,36 @@ final class DeliveryRecord {
      *
      * @return the progress to resume from, or empty if another gateway holds the lease
      */
-    Optional<Progress> take(First first) throws IOException {
+    Optional<Progress> acquire(InitialProgress first) throws IOException {
         Optional<Entry> seen = files.find(file);
         String holder = text(seen, HOLDER);
-        if (!holder.isEmpty() && !holder.equals(self) && !isSilent(holder + " " + text(seen, WRITES))) return Optional.empty();
+        if (!holder.isEmpty() && !holder.equals(self) && !isExpired(holder + " " + text(seen, WRITES))) return Optional.empty();
         Progress progress = seen.isEmpty() ? first.progress()
                 : new Progress(Long.parseLong(text(seen, POSITION)),
                         files.find(buckets).map(Entry::getExtendedMap).orElse(Map.of()), text(seen, PROBLEM));
         long now = ticker.nanos();
-        boolean isMine = files.change(List.of(file), changes -> {
+        boolean hasLease = files.change(List.of(file), changes -> {
             Optional<Entry> current = changes.find(file);
             boolean isSame = text(current, HOLDER).equals(holder) && text(current, WRITES).equals(text(seen, WRITES));
             if (isSame) write(changes, current, self, progress, seen.isEmpty());
             return isSame;
         });
-        if (isMine) writtenNanos = now;
-        return isMine ? Optional.of(progress) : Optional.empty();
+        if (hasLease) writtenNanos = now;
+        return hasLease ? Optional.of(progress) : Optional.empty();
     }
 
-    private boolean isSilent(String word) {
+    private boolean isExpired(String renewal) {
         long now = ticker.nanos();
-        if (!word.equals(heard)) {
-            heard = word;
-            heardNanos = now;
+        if (!renewal.equals(lastRenewal)) {
+            lastRenewal = renewal;
+            lastRenewalNanos = now;
         }
-        return now - heardNanos >= SILENCE_NANOS;
+        return now - lastRenewalNanos >= LEASE_TIMEOUT_NANOS;
     }
 
     /** Returns whether this gateway may still send, after a successful {@link #acquire}. */
     boolean isHeld() {
-        return ticker.nanos() - writtenNanos < HELD_NANOS;
+        return ticker.nanos() - writtenNanos < SEND_WINDOW_NANOS;
     }
 
     /**
@@ -123,14 +123,14 @@ final class DeliveryRecord {
      */
     boolean save(Progress progress, boolean withBuckets, boolean isEnd) throws IOException {
         long now = ticker.nanos();
-        boolean isMine = files.change(List.of(file), changes -> {
+        boolean hasLease = files.change(List.of(file), changes -> {
             Optional<Entry> current = changes.find(file);
             boolean isHolder = text(current, HOLDER).equals(self);
             if (isHolder) write(changes, current, isEnd ? "" : self, progress, withBuckets);
             return isHolder;
         });
-        if (isMine) writtenNanos = now;
-        return isMine;
+        if (hasLease) writtenNanos = now;
+        return hasLease;
     }
 
     private void write(Changes changes, Optional<Entry> current, String holder, Progress progress, boolean withBuckets) throws IOException {

@@ -30,12 +30,12 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
      *
      * @param limit the maximum number of results
      */
-    public static List<DeliveryStatus> all(FileTree files, int most) throws IOException {
+    public static List<DeliveryStatus> all(FileTree files, int limit) throws IOException {
         if (files.find(TargetDefinitions.DIRECTORY).isEmpty()) return List.of();
         List<Entry> found = new ArrayList<>();
         files.list(TargetDefinitions.DIRECTORY, NameRange.ALL, file -> {
-            if (file.getName().endsWith(TargetDefinitions.END)) found.add(file);
-            return found.size() < most;
+            if (file.getName().endsWith(TargetDefinitions.SUFFIX)) found.add(file);
+            return found.size() < limit;
         });
         if (found.isEmpty()) return List.of();
         long latest = files.latestChange();
@@ -45,7 +45,7 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
     }
 
     private static DeliveryStatus of(FileTree files, Entry file, long latestNanos) throws IOException {
-        String target = file.getName().substring(0, file.getName().length() - TargetDefinitions.END.length());
+        String target = file.getName().substring(0, file.getName().length() - TargetDefinitions.SUFFIX.length());
         Optional<Entry> delivery = files.find(DeliveryRecord.DIRECTORY.child(target));
         String position = delivery.map(record -> text(record, DeliveryRecord.POSITION)).orElse("");
         Optional<Duration> behind = position.matches(NUMBER)
@@ -54,8 +54,8 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
         try {
             TargetDefinition definition = new TargetDefinitions(files).read(file);
             return new DeliveryStatus(target, definition.kind(), place(definition), behind, problem);
-        } catch (IOException damaged) {
-            return new DeliveryStatus(target, "", "", behind, String.valueOf(damaged.getMessage()));
+        } catch (IOException corrupt) {
+            return new DeliveryStatus(target, "", "", behind, String.valueOf(corrupt.getMessage()));
         }
     }
 

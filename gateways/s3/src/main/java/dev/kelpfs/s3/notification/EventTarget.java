@@ -18,10 +18,10 @@ public interface EventTarget extends AutoCloseable {
     void close();
 
     /** Thrown when the target is reachable but rejects a message. */
-    final class RefusedException extends IOException {
+    final class RejectedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        public RefusedException(String message) {
+        public RejectedException(String message) {
             super(message);
         }
     }

@@ -20,13 +20,13 @@ public final class NotificationHandlers {
     private final BucketSettings settings;
     private final TargetDefinitions targets;
     private final Topics topics;
-    private final EventTargets opener;
+    private final EventTargets targetFactory;
 
-    public NotificationHandlers(BucketSettings settings, FileTree files, Topics topics, EventTargets opener) {
+    public NotificationHandlers(BucketSettings settings, FileTree files, Topics topics, EventTargets targetFactory) {
         this.topics = topics;
         this.settings = settings;
         this.targets = new TargetDefinitions(files);
-        this.opener = opener;
+        this.targetFactory = targetFactory;
     }
 
     public Response get(S3Call call) throws IOException {
@@ -44,9 +44,9 @@ public final class NotificationHandlers {
         settings.bucket(call.bucket());
         List<EventRule> rules = EventRules.parse(call.document());
         for (EventRule rule : rules) {
-            Optional<Boolean> ofTopic = topics.mayPublish(call.caller(), rule.arn());
-            if (ofTopic.isEmpty()) targets.require(rule.arn(), opener);
-            else if (!ofTopic.get()) throw S3Error.ACCESS_DENIED.failure("the policy of " + rule.arn() + " does not allow sns:Publish");
+            Optional<Boolean> mayPublish = topics.mayPublish(call.caller(), rule.arn());
+            if (mayPublish.isEmpty()) targets.require(rule.arn(), targetFactory);
+            else if (!mayPublish.get()) throw S3Error.ACCESS_DENIED.failure("the policy of " + rule.arn() + " does not allow sns:Publish");
         }
         settings.change(call.bucket(), entry -> {
             if (rules.isEmpty()) entry.removeExtended(EventRule.ATTRIBUTE);

@@ -31,21 +31,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Source: docs/protocol/s3.md, Events.
  */
 public final class NotificationStreams implements AutoCloseable {
-    private static final int MOST = 200;
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final long SILENCE_NANOS = Duration.ofSeconds(4).toNanos();
+    private static final int MAX_LISTENERS = 200;
+    private static final Duration RETRY_BACKOFF = Duration.ofSeconds(2);
+    private static final long KEEP_ALIVE_NANOS = Duration.ofSeconds(4).toNanos();
     /** Maximum stream duration. Clients must then reconnect and be authorized again. */
-    private static final long MOST_NANOS = Duration.ofHours(1).toNanos();
+    private static final long MAX_STREAM_NANOS = Duration.ofHours(1).toNanos();
     /**
      * Keep-alive byte, which line and JSON parsers skip. It keeps proxies from timing out and lets the gateway detect
      * disconnected clients.
      */
-    private static final byte[] BLANK = {' '};
+    private static final byte[] KEEP_ALIVE = {' '};
 
     private final BucketSettings settings;
     private final FileTree files;
     private final Ticker ticker;
-    private final Semaphore free = new Semaphore(MOST);
+    private final Semaphore slots = new Semaphore(MAX_LISTENERS);
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
@@ -68,32 +68,32 @@ public final class NotificationStreams implements AutoCloseable {
             this.position = position;
         }
 
-        boolean isOver() {
-            return isClosed || ticker.nanos() - startNanos >= MOST_NANOS;
+        boolean isFinished() {
+            return isClosed || ticker.nanos() - startNanos >= MAX_STREAM_NANOS;
         }
 
         void run() throws IOException, InterruptedException {
-            while (!isOver()) {
-                write(BLANK);
+            while (!isFinished()) {
+                write(KEEP_ALIVE);
                 try {
                     files.follow(position, this);
-                } catch (ForgottenChangesException late) {
+                } catch (ForgottenChangesException expired) {
                     return;
-                } catch (IOException | RuntimeException away) {
+                } catch (IOException | RuntimeException unreachable) {
                     if (failure != null) throw failure;
                 }
-                if (!isOver()) ticker.sleep(PAUSE);
+                if (!isFinished()) ticker.sleep(RETRY_BACKOFF);
             }
         }
 
         @Override
         public void next(SubscribeMetadataResponse message) throws IOException {
-            if (isOver()) throw new InterruptedIOException("the stream has ended; the client must reconnect");
+            if (isFinished()) throw new InterruptedIOException("the stream has ended; the client must reconnect");
             for (ObjectEvent event : changes.of(message)) {
-                boolean isWanted = event.bucket().equals(bucket.getName()) && rule.wants(event.type(), event.key());
-                if (isWanted) write((event.heard(bucket) + "\n").getBytes(StandardCharsets.UTF_8));
+                boolean isMatch = event.bucket().equals(bucket.getName()) && rule.wants(event.type(), event.key());
+                if (isMatch) write((event.listenerMessage(bucket) + "\n").getBytes(StandardCharsets.UTF_8));
             }
-            if (ticker.nanos() - writtenNanos >= SILENCE_NANOS) write(BLANK);
+            if (ticker.nanos() - writtenNanos >= KEEP_ALIVE_NANOS) write(KEEP_ALIVE);
             position = message.getTsNs();
         }
 
@@ -129,7 +129,7 @@ public final class NotificationStreams implements AutoCloseable {
     }
 
     private void write(Listener listener) throws IOException {
-        if (!free.tryAcquire()) throw S3Error.SLOW_DOWN.failure("this gateway already has the maximum of " + MOST + " listeners");
+        if (!slots.tryAcquire()) throw S3Error.SLOW_DOWN.failure("this gateway already has the maximum of " + MAX_LISTENERS + " listeners");
         Thread self = Thread.currentThread();
         threads.add(self);
         try {
@@ -138,7 +138,7 @@ public final class NotificationStreams implements AutoCloseable {
             // End the response normally; the client reconnects to another gateway.
         } finally {
             threads.remove(self);
-            free.release();
+            slots.release();
         }
     }
 

@@ -30,8 +30,8 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
         Struct.Builder object = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json, object);
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new IOException("the definition of target " + id + " is not a JSON object: " + wrong.getMessage(), wrong);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IOException("the definition of target " + id + " is not a JSON object: " + malformed.getMessage(), malformed);
         }
         Map<String, String> settings = new LinkedHashMap<>();
         object.getFieldsMap().forEach((name, value) -> settings.put(name, text(value)));

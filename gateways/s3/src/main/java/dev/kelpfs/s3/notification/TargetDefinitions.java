@@ -22,28 +22,28 @@ import org.slf4j.LoggerFactory;
 record TargetDefinitions(FileTree files) {
     static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/events");
     private static final Logger LOG = LoggerFactory.getLogger(TargetDefinitions.class);
-    static final String END = ".json";
+    static final String SUFFIX = ".json";
 
     /** Returns all readable definitions. */
     List<TargetDefinition> all() throws IOException {
         List<Entry> found = new ArrayList<>();
         files.list(DIRECTORY, NameRange.ALL, file -> {
-            if (file.getName().endsWith(END)) found.add(file);
+            if (file.getName().endsWith(SUFFIX)) found.add(file);
             return true;
         });
         List<TargetDefinition> definitions = new ArrayList<>();
         for (Entry file : found) {
             try {
                 definitions.add(read(file));
-            } catch (IOException wrong) {
-                LOG.error("skipping an unreadable event target: {}", wrong.getMessage());
+            } catch (IOException unreadable) {
+                LOG.error("skipping an unreadable event target: {}", unreadable.getMessage());
             }
         }
         return definitions;
     }
 
     TargetDefinition read(Entry file) throws IOException {
-        String id = file.getName().substring(0, file.getName().length() - END.length());
+        String id = file.getName().substring(0, file.getName().length() - SUFFIX.length());
         long size = Math.max(EntryContent.size(file), file.getContent().size());
         try (var content = StoredContent.open(files, file, 0, size)) {
             return TargetDefinition.parse(
@@ -57,24 +57,24 @@ record TargetDefinitions(FileTree files) {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument if it is not
      */
-    void require(String arn, EventTargets opener) throws IOException {
+    void require(String arn, EventTargets targetFactory) throws IOException {
         Optional<TargetArn> name = TargetArn.parse(arn);
         Optional<Entry> file = name.isEmpty() || name.get().id().contains("/") ? Optional.empty()
-                : files.find(DIRECTORY.child(name.get().id() + END));
+                : files.find(DIRECTORY.child(name.get().id() + SUFFIX));
         Optional<TargetDefinition> definition = file.isEmpty() ? Optional.empty() : Optional.of(read(file.get()));
         if (definition.isEmpty() || (!name.get().kind().isEmpty() && !definition.get().kind().equals(name.get().kind()))) {
-            throw refused(arn, "target " + arn + " does not exist; use s3.events in weed shell to list and define targets");
+            throw invalidDestination(arn, "target " + arn + " does not exist; use s3.events in weed shell to list and define targets");
         }
         try {
-            opener.open(definition.get()).close();
+            targetFactory.open(definition.get()).close();
         } catch (IOException unusable) {
             // Only log the reason, since it can contain a secret address.
             LOG.warn("rejecting a rule for unusable target {}: {}", name.get().id(), unusable.getMessage());
-            throw refused(arn, "target " + arn + " is unusable; run s3.events in weed shell for details");
+            throw invalidDestination(arn, "target " + arn + " is unusable; run s3.events in weed shell for details");
         }
     }
 
-    private static S3Exception refused(String arn, String reason) {
+    private static S3Exception invalidDestination(String arn, String reason) {
         return S3Error.INVALID_ARGUMENT.failure(
                         "Unable to validate the following destination configurations: " + reason + "; nothing was changed")
                 .with("ArgumentName", arn).with("ArgumentValue", "The destination does not exist");

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Handles the subset of SNS that bucket notification rules need. Thread-safe. Source: docs/protocol/iam.md, Topics. */
 public record TopicCalls(Topics topics) {
-    private static final int PAGE = 100;
+    private static final int PAGE_SIZE = 100;
     private static final String POLICY = "Policy";
     private static final Set<String> OFF = Set.of("", "0", "false");
 
@@ -37,53 +37,53 @@ public record TopicCalls(Topics topics) {
     public String respond(Call call, String requestId) throws IOException {
         return switch (call.action) {
             case "CreateTopic" -> {
-                Name made = create(call);
-                yield answer(call, requestId, result -> result.text("TopicArn", made.arn()));
+                Name created = create(call);
+                yield response(call, requestId, result -> result.text("TopicArn", created.arn()));
             }
             case "ListTopics" -> {
                 String account = Topics.account(call.caller);
                 require(call, new Name(account, "*"), "");
-                List<Name> found = topics.list(account, call.form.text("NextToken"), PAGE);
-                yield answer(call, requestId, result -> {
+                List<Name> found = topics.list(account, call.form.text("NextToken"), PAGE_SIZE);
+                yield response(call, requestId, result -> {
                     result.list("Topics", found, (member, topic) -> member.text("TopicArn", topic.arn()));
-                    if (found.size() == PAGE) result.text("NextToken", found.getLast().name());
+                    if (found.size() == PAGE_SIZE) result.text("NextToken", found.getLast().name());
                 });
             }
             case "GetTopicAttributes" -> {
                 Name topic = topic(call);
-                String policy = existing(call, topic);
-                yield answer(call, requestId, result -> result.open("Attributes", all -> {
+                String policy = requireTopic(call, topic);
+                yield response(call, requestId, result -> result.open("Attributes", all -> {
                     entry(all, "TopicArn", topic.arn());
                     entry(all, "Owner", topic.account());
-                    entry(all, POLICY, policy.isEmpty() ? usualPolicy(topic) : policy);
+                    entry(all, POLICY, policy.isEmpty() ? defaultPolicy(topic) : policy);
                 }));
             }
             case "SetTopicAttributes" -> {
                 Name topic = topic(call);
-                existing(call, topic);
+                requireTopic(call, topic);
                 String attribute = call.form.required("AttributeName");
                 if (attribute.equals(POLICY)) topics.put(topic, checked(call.form.text("AttributeValue")));
                 else requireOff(attribute, call.form.text("AttributeValue"));
-                yield answer(call, requestId, result -> { });
+                yield response(call, requestId, result -> { });
             }
             case "ListTagsForResource" -> {
-                existing(call, topic(call, "ResourceArn"));
-                yield answer(call, requestId, result -> result.texts("Tags", List.of()));
+                requireTopic(call, topic(call, "ResourceArn"));
+                yield response(call, requestId, result -> result.texts("Tags", List.of()));
             }
             case "DeleteTopic" -> {
                 Name topic = topic(call);
                 // As in AWS, deleting a missing topic is not an error.
                 if (topics.policy(topic).isPresent()) {
-                    existing(call, topic);
+                    requireTopic(call, topic);
                     topics.delete(topic);
                 }
-                yield answer(call, requestId, result -> { });
+                yield response(call, requestId, result -> { });
             }
             default -> throw IamError.NOT_IMPLEMENTED.failure("sns action " + call.action + " is not supported; an operator connects a topic to an endpoint with s3.events in weed shell");
         };
     }
 
-    private static String answer(Call call, String requestId, Consumer<ResponseDocument> result) {
+    private static String response(Call call, String requestId, Consumer<ResponseDocument> result) {
         return ResponseDocument.of(Service.SNS, call.action, requestId, result);
     }
 
@@ -91,7 +91,7 @@ public record TopicCalls(Topics topics) {
         all.open("entry", entry -> entry.text("key", key).text("value", value));
     }
 
-    private static IamException wrong(String message) {
+    private static IamException invalid(String message) {
         return new IamException("InvalidParameter", 400, message);
     }
 
@@ -101,11 +101,11 @@ public record TopicCalls(Topics topics) {
      */
     private static void requireOff(String attribute, String value) {
         if (OFF.contains(value)) return;
-        throw wrong("topic attribute " + attribute + " is not supported; only " + POLICY + " is");
+        throw invalid("topic attribute " + attribute + " is not supported; only " + POLICY + " is");
     }
 
     /** Returns the default policy in AWS's wording, under which the permissions of the topic's account decide. */
-    private static String usualPolicy(Name topic) {
+    private static String defaultPolicy(Name topic) {
         return """
                 {"Version": "2012-10-17", "Statement": [{"Sid": "__default_statement_ID", "Effect": "Allow", "Principal": {"AWS": "*"},
                  "Action": "sns:Publish", "Resource": "%s", "Condition": {"StringEquals": {"AWS:SourceOwner": "%s"}}}]}"""
@@ -118,11 +118,11 @@ public record TopicCalls(Topics topics) {
 
     private static Name topic(Call call, String parameter) {
         String arn = call.form.required(parameter);
-        return Name.parse(arn).orElseThrow(() -> wrong(parameter + " must be arn:aws:sns:<region>:<account>:<name>, got " + arn));
+        return Name.parse(arn).orElseThrow(() -> invalid(parameter + " must be arn:aws:sns:<region>:<account>:<name>, got " + arn));
     }
 
     /** Returns the policy of a topic, after checking that it exists and that the caller may use it. */
-    private String existing(Call call, Name topic) throws IOException {
+    private String requireTopic(Call call, Name topic) throws IOException {
         Optional<String> policy = topics.policy(topic);
         require(call, topic, policy.orElse(""));
         return policy.orElseThrow(() -> new IamException("NotFound", 404, "topic " + topic.arn() + " does not exist"));
@@ -138,8 +138,8 @@ public record TopicCalls(Topics topics) {
     private Name create(Call call) throws IOException {
         String name = call.form.required("Name");
         Name topic = Name.parse(new Name(Topics.account(call.caller), name).arn())
-                .orElseThrow(() -> wrong("Name must be at most 256 letters, digits, - and _, got " + name));
-        if (!call.form.forms("Tags").isEmpty()) throw wrong("topic tags are not supported");
+                .orElseThrow(() -> invalid("Name must be at most 256 letters, digits, - and _, got " + name));
+        if (!call.form.forms("Tags").isEmpty()) throw invalid("topic tags are not supported");
         String policy = "";
         for (int i = 1; call.form.has("Attributes.entry." + i + ".key"); i++) {
             String key = call.form.text("Attributes.entry." + i + ".key");
@@ -151,7 +151,7 @@ public record TopicCalls(Topics topics) {
         Optional<String> known = topics.policy(topic);
         if (known.isEmpty()) topics.put(topic, policy);
         else if (!policy.isEmpty() && !policy.equals(known.get())) {
-            throw wrong("topic " + name + " already exists with a different policy; use SetTopicAttributes to change it");
+            throw invalid("topic " + name + " already exists with a different policy; use SetTopicAttributes to change it");
         }
         return topic;
     }
@@ -159,10 +159,10 @@ public record TopicCalls(Topics topics) {
     private static String checked(String policy) {
         if (policy.isEmpty()) return policy;
         try {
-            Policy.parse(policy).requirePossible();
+            Policy.parse(policy).requireValidConditions();
             return policy;
-        } catch (IllegalArgumentException wrong) {
-            throw wrong("invalid policy: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw invalid("invalid policy: " + invalid.getMessage());
         }
     }
 }

@@ -103,12 +103,12 @@ public final class Topics {
      *
      * @param after the name to start after; empty to start at the beginning
      */
-    List<Name> list(String account, String after, int most) throws IOException {
+    List<Name> list(String account, String after, int limit) throws IOException {
         List<Name> found = new ArrayList<>();
-        String start = account + ":";
-        files.list(DIRECTORY, new NameRange(after.isEmpty() ? "" : start + after, false, start), entry -> {
-            found.add(new Name(account, entry.getName().substring(start.length())));
-            return found.size() < most;
+        String prefix = account + ":";
+        files.list(DIRECTORY, new NameRange(after.isEmpty() ? "" : prefix + after, false, prefix), entry -> {
+            found.add(new Name(account, entry.getName().substring(prefix.length())));
+            return found.size() < limit;
         });
         return found;
     }
@@ -121,13 +121,13 @@ public final class Topics {
      * @param keys returns the values of a lowercase condition key
      */
     boolean allows(Identity caller, String action, Name topic, String policy, Function<String, List<String>> keys) {
-        PolicyRequest asked = new PolicyRequest(identities.get().principals(caller, false), action, topic.arn(), keys);
-        Decision ofTopic = policy.isEmpty() ? Decision.NONE : Policy.stored(policy, checkedWhenItWasSet -> { }).decide(asked);
-        Decision ofCaller = caller.decide(asked);
-        if (ofTopic == Decision.DENY || ofCaller == Decision.DENY) return false;
-        boolean hasRight = ofCaller == Decision.ALLOW || caller.isAdministrator();
-        return account(caller).equals(topic.account) ? hasRight || ofTopic == Decision.ALLOW
-                : caller.isAdministrator() || (hasRight && ofTopic == Decision.ALLOW);
+        PolicyRequest request = new PolicyRequest(identities.get().principals(caller, false), action, topic.arn(), keys);
+        Decision topicDecision = policy.isEmpty() ? Decision.NONE : Policy.stored(policy, alreadyValidated -> { }).decide(request);
+        Decision callerDecision = caller.decide(request);
+        if (topicDecision == Decision.DENY || callerDecision == Decision.DENY) return false;
+        boolean hasPermission = callerDecision == Decision.ALLOW || caller.isAdministrator();
+        return account(caller).equals(topic.account) ? hasPermission || topicDecision == Decision.ALLOW
+                : caller.isAdministrator() || (hasPermission && topicDecision == Decision.ALLOW);
     }
 
     /**

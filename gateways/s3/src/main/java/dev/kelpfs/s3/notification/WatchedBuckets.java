@@ -32,7 +32,7 @@ import java.util.Set;
  */
 final class WatchedBuckets {
     /** The bucket attributes needed to build messages. */
-    private static final Set<String> KEPT = Set.of(EventRule.ATTRIBUTE, ObjectAttributes.OWNER, BucketConfiguration.LOCATION);
+    private static final Set<String> RETAINED_ATTRIBUTES = Set.of(EventRule.ATTRIBUTE, ObjectAttributes.OWNER, BucketConfiguration.LOCATION);
 
     private final String directory;
     private final String target;
@@ -70,14 +70,14 @@ final class WatchedBuckets {
         });
         Map<String, Entry> then = new HashMap<>();
         files.readChanges(nanos, files.latestChange(), event -> {
-            if (isOfBucket(event)) then.putIfAbsent(name(event), event.getEventNotification().getOldEntry());
+            if (isBucketChange(event)) then.putIfAbsent(name(event), event.getEventNotification().getOldEntry());
         });
         now.putAll(then);
         now.values().forEach(this::set);
     }
 
     /** Returns whether a change creates, modifies or deletes a bucket itself. */
-    boolean isOfBucket(SubscribeMetadataResponse event) {
+    boolean isBucketChange(SubscribeMetadataResponse event) {
         return event.getDirectory().equals(directory);
     }
 
@@ -93,7 +93,7 @@ final class WatchedBuckets {
             return;
         }
         Entry.Builder settings = Entry.newBuilder().setName(bucket.getName());
-        KEPT.forEach(name -> {
+        RETAINED_ATTRIBUTES.forEach(name -> {
             if (bucket.containsExtended(name)) settings.putExtended(name, bucket.getExtendedOrThrow(name));
         });
         watched.put(bucket.getName(), new Watched(settings.build(), rules));
@@ -103,7 +103,7 @@ final class WatchedBuckets {
         try {
             return EventRules.of(bucket).stream()
                     .filter(rule -> TargetArn.parse(rule.arn()).filter(name -> name.id().equals(target)).isPresent()).toList();
-        } catch (S3Exception notUnderstood) {
+        } catch (S3Exception invalid) {
             return List.of();
         }
     }

@@ -29,26 +29,26 @@ public final class AttributeHandler {
     }
 
     public Response handle(S3Call call) throws IOException {
-        Set<String> wanted = new TreeSet<>();
+        Set<String> requested = new TreeSet<>();
         for (String value : call.request().headers().getAll(HEADER)) {
-            for (String name : value.split(",")) wanted.add(name.strip());
+            for (String name : value.split(",")) requested.add(name.strip());
         }
-        if (wanted.isEmpty() || !KNOWN.containsAll(wanted)) {
+        if (requested.isEmpty() || !KNOWN.containsAll(requested)) {
             throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN)));
         }
         StoredObject object = objects.require(call.address(), call.version());
         // The attributes are as confidential as the content, so reading them requires the same key.
         Encryption.requireReadable(call.request().headers(), object.entry());
         XmlWriter xml = XmlWriter.document("GetObjectAttributesResponse");
-        if (wanted.contains("ETag")) xml.text("ETag", object.etag());
-        if (wanted.contains("Checksum")) {
+        if (requested.contains("ETag")) xml.text("ETag", object.etag());
+        if (requested.contains("Checksum")) {
             ObjectAttributes.checksum(object.entry().getExtendedMap()).ifPresent(sum -> xml.open("Checksum")
                     .text(sum.algorithm().element(), sum.value()).text("ChecksumType", sum.type()).close());
         }
-        List<ObjectPart> parts = wanted.contains("ObjectParts") ? ObjectPart.of(object) : List.of();
+        List<ObjectPart> parts = requested.contains("ObjectParts") ? ObjectPart.of(object) : List.of();
         if (!parts.isEmpty()) describe(xml, call, object, parts);
-        if (wanted.contains("StorageClass")) xml.text("StorageClass", object.storageClass());
-        if (wanted.contains("ObjectSize")) xml.text("ObjectSize", object.bytes());
+        if (requested.contains("StorageClass")) xml.text("StorageClass", object.storageClass());
+        if (requested.contains("ObjectSize")) xml.text("ObjectSize", object.bytes());
         Response response = object.describeVersion(XmlResponses.of(xml));
         ContentHeaders.lastModified(response, object.modifiedSeconds());
         return response;
@@ -57,18 +57,18 @@ public final class AttributeHandler {
     private static void describe(XmlWriter xml, S3Call call, StoredObject object, List<ObjectPart> parts) {
         String limit = call.header("x-amz-max-parts");
         String marker = call.header("x-amz-part-number-marker");
-        long most = limit.isEmpty() ? MAX_PARTS : Math.min(MAX_PARTS, Numbers.atLeast(0, "x-amz-max-parts", limit));
+        long maxParts = limit.isEmpty() ? MAX_PARTS : Math.min(MAX_PARTS, Numbers.atLeast(0, "x-amz-max-parts", limit));
         long after = marker.isEmpty() ? 0 : Numbers.atLeast(0, "x-amz-part-number-marker", marker);
         List<ObjectPart> rest = parts.stream().filter(part -> part.number() > after).toList();
-        List<ObjectPart> shown = rest.subList(0, (int) Math.min(most, rest.size()));
-        xml.open("ObjectParts").text("PartsCount", parts.size()).text("PartNumberMarker", after).text("MaxParts", most)
-                .text("IsTruncated", shown.size() < rest.size());
-        if (!shown.isEmpty()) xml.text("NextPartNumberMarker", shown.getLast().number());
-        Optional<ObjectChecksum> whole = ObjectAttributes.checksum(object.entry().getExtendedMap());
+        List<ObjectPart> page = rest.subList(0, (int) Math.min(maxParts, rest.size()));
+        xml.open("ObjectParts").text("PartsCount", parts.size()).text("PartNumberMarker", after).text("MaxParts", maxParts)
+                .text("IsTruncated", page.size() < rest.size());
+        if (!page.isEmpty()) xml.text("NextPartNumberMarker", page.getLast().number());
+        Optional<ObjectChecksum> objectChecksum = ObjectAttributes.checksum(object.entry().getExtendedMap());
         // As in S3, individual parts are listed only if they have checksums.
-        for (ObjectPart part : whole.isEmpty() ? List.<ObjectPart>of() : shown) {
+        for (ObjectPart part : objectChecksum.isEmpty() ? List.<ObjectPart>of() : page) {
             xml.open("Part").text("PartNumber", part.number()).text("Size", part.end() - part.start());
-            if (!part.checksum().isEmpty()) xml.text(whole.get().algorithm().element(), part.checksum());
+            if (!part.checksum().isEmpty()) xml.text(objectChecksum.get().algorithm().element(), part.checksum());
             xml.close();
         }
         xml.close();

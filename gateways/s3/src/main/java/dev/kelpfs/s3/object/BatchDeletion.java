@@ -20,60 +20,60 @@ public final class BatchDeletion {
     private static final int MAX_KEYS = 1000;
 
     private final ObjectTree objects;
-    private final Deletion deletion;
+    private final DeleteHandler deletion;
 
-    public BatchDeletion(ObjectTree objects, Deletion deletion) {
+    public BatchDeletion(ObjectTree objects, DeleteHandler deletion) {
         this.objects = objects;
         this.deletion = deletion;
     }
 
     public Response handle(S3Call call) throws IOException {
         XmlElement document = XmlElement.parse(call.document(), "Delete");
-        List<XmlElement> wanted = document.children("Object");
-        if (wanted.isEmpty() || wanted.size() > MAX_KEYS || wanted.stream().anyMatch(each -> key(each).isEmpty())) {
-            throw S3Error.MALFORMED_XML.failure("a batch delete must list 1 to " + MAX_KEYS + " objects, each with a key, got " + wanted.size());
+        List<XmlElement> requested = document.children("Object");
+        if (requested.isEmpty() || requested.size() > MAX_KEYS || requested.stream().anyMatch(each -> key(each).isEmpty())) {
+            throw S3Error.MALFORMED_XML.failure("a batch delete must list 1 to " + MAX_KEYS + " objects, each with a key, got " + requested.size());
         }
         objects.requireBucket(call.bucket());
         boolean isQuiet = document.text("Quiet").equalsIgnoreCase("true");
-        XmlWriter answer = XmlWriter.document("DeleteResult");
-        for (XmlElement each : wanted) {
+        XmlWriter xml = XmlWriter.document("DeleteResult");
+        for (XmlElement each : requested) {
             String key = key(each);
             String version = each.text("VersionId");
             try {
-                Deletion.Result result = delete(call, each, key, version);
-                if (!isQuiet) describe(answer, key, version, result);
-            } catch (S3Exception refused) {
-                describe(answer, key, version, refused);
+                DeleteHandler.Result result = delete(call, each, key, version);
+                if (!isQuiet) describe(xml, key, version, result);
+            } catch (S3Exception rejected) {
+                describe(xml, key, version, rejected);
             } catch (IOException failed) {
                 LOG.error("failed to delete {}/{}", call.bucket(), key, failed);
-                describe(answer, key, version, S3Error.INTERNAL_ERROR.failure());
+                describe(xml, key, version, S3Error.INTERNAL_ERROR.failure());
             }
         }
-        return XmlResponses.of(answer);
+        return XmlResponses.of(xml);
     }
 
     private static String key(XmlElement object) {
         return object.child("Key").map(XmlElement::exactText).orElse("");
     }
 
-    private Deletion.Result delete(S3Call call, XmlElement wanted, String key, String version) throws IOException {
+    private DeleteHandler.Result delete(S3Call call, XmlElement requested, String key, String version) throws IOException {
         String stored = ObjectAddress.key(key);
         S3Operation operation = S3Operation.DELETE_OBJECT.ofVersion(version);
         if (!call.permissions().allow(operation, call.bucket(), stored)) throw S3Error.ACCESS_DENIED.failure();
         return deletion.delete(call, stored, version, current -> Conditions.requireExpected(
-                wanted.text("ETag"), wanted.text("Size"), wanted.text("LastModifiedTime"), current));
+                requested.text("ETag"), requested.text("Size"), requested.text("LastModifiedTime"), current));
     }
 
-    private static void describe(XmlWriter answer, String key, String version, Deletion.Result result) {
-        answer.open("Deleted").text("Key", key);
-        if (!version.isEmpty()) answer.text("VersionId", version);
-        if (result.isMarker()) answer.text("DeleteMarker", true).text("DeleteMarkerVersionId", result.versionId());
-        answer.close();
+    private static void describe(XmlWriter xml, String key, String version, DeleteHandler.Result result) {
+        xml.open("Deleted").text("Key", key);
+        if (!version.isEmpty()) xml.text("VersionId", version);
+        if (result.isMarker()) xml.text("DeleteMarker", true).text("DeleteMarkerVersionId", result.versionId());
+        xml.close();
     }
 
-    private static void describe(XmlWriter answer, String key, String version, S3Exception refused) {
-        answer.open("Error").text("Key", key);
-        if (!version.isEmpty()) answer.text("VersionId", version);
-        answer.text("Code", refused.error().code()).text("Message", refused.reason()).close();
+    private static void describe(XmlWriter xml, String key, String version, S3Exception rejected) {
+        xml.open("Error").text("Key", key);
+        if (!version.isEmpty()) xml.text("VersionId", version);
+        xml.text("Code", rejected.error().code()).text("Message", rejected.reason()).close();
     }
 }

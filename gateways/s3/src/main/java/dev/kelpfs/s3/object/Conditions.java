@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Evaluates conditional headers against the current object, inside the transaction that changes it. */
 public final class Conditions {
-    private static final List<String> OF_WRITES = List.of("If-Match", "If-None-Match", "If-Unmodified-Since");
+    private static final List<String> WRITE_CONDITIONS = List.of("If-Match", "If-None-Match", "If-Unmodified-Since");
 
     private Conditions() {}
 
@@ -22,7 +22,7 @@ public final class Conditions {
      * Rejects a write before its content is copied if the conditions already fail. The transaction checks them again.
      */
     static void requireWritableNow(S3Call call, ObjectTree objects) throws IOException {
-        if (OF_WRITES.stream().noneMatch(call.request().headers()::contains)) return;
+        if (WRITE_CONDITIONS.stream().noneMatch(call.request().headers()::contains)) return;
         requireWritable(call.request(), objects.find(call.address()));
     }
 
@@ -53,12 +53,12 @@ public final class Conditions {
      *
      * @param prefix the prefix of the source headers; empty for those of the object itself
      */
-    private static String failedHeader(Request request, StoredObject object, String start) {
-        Optional<String> match = request.header(start + "If-Match");
-        if (match.isPresent() && !names(match.get(), object)) return start + "If-Match";
-        boolean isChanged = object.modifiedSeconds() > seconds(request, start + "If-Unmodified-Since", Long.MAX_VALUE);
-        if (match.isEmpty() && isChanged) return start + "If-Unmodified-Since";
-        return start + (request.headers().contains(start + "If-None-Match") ? "If-None-Match" : "If-Modified-Since");
+    private static String failedHeader(Request request, StoredObject object, String prefix) {
+        Optional<String> match = request.header(prefix + "If-Match");
+        if (match.isPresent() && !matchesEtag(match.get(), object)) return prefix + "If-Match";
+        boolean isChanged = object.modifiedSeconds() > seconds(request, prefix + "If-Unmodified-Since", Long.MAX_VALUE);
+        if (match.isEmpty() && isChanged) return prefix + "If-Unmodified-Since";
+        return prefix + (request.headers().contains(prefix + "If-None-Match") ? "If-None-Match" : "If-Modified-Since");
     }
 
     /**
@@ -70,7 +70,7 @@ public final class Conditions {
     static void requireExpected(String tag, String size, String time, Optional<StoredObject> current) {
         if (tag.isEmpty() && size.isEmpty() && time.isEmpty()) return;
         StoredObject object = current.orElseThrow(S3Error.NO_SUCH_KEY::failure);
-        boolean isExpected = (tag.isEmpty() || names(tag, object))
+        boolean isExpected = (tag.isEmpty() || matchesEtag(tag, object))
                 && (size.isEmpty() || size.equals(Long.toString(object.bytes())))
                 && (time.isEmpty() || HttpDates.parse(time).map(Instant::getEpochSecond).equals(Optional.of(object.modifiedSeconds())));
         if (!isExpected) throw S3Error.PRECONDITION_FAILED.failure().with("Condition", "If-Match");
@@ -85,14 +85,14 @@ public final class Conditions {
     static void requireSource(Request request, StoredObject source, String header) {
         Optional<String> match = request.header(header + "-if-match");
         Optional<String> noneMatch = request.header(header + "-if-none-match");
-        boolean holds = match.map(tags -> names(tags, source))
+        boolean holds = match.map(tags -> matchesEtag(tags, source))
                 .orElseGet(() -> source.modifiedSeconds() <= seconds(request, header + "-if-unmodified-since", Long.MAX_VALUE));
-        boolean isNew = noneMatch.map(tags -> !names(tags, source))
+        boolean isNew = noneMatch.map(tags -> !matchesEtag(tags, source))
                 .orElseGet(() -> source.modifiedSeconds() > seconds(request, header + "-if-modified-since", Long.MIN_VALUE));
         if (!holds || !isNew) throw S3Error.PRECONDITION_FAILED.failure().with("Condition", failedHeader(request, source, header + "-"));
     }
 
-    private static boolean names(String tags, StoredObject object) {
+    private static boolean matchesEtag(String tags, StoredObject object) {
         return tags.strip().equals("*") || EntityTags.contains(tags, object.quotedEtag(), false);
     }
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 final class EncodedWord {
     private static final Pattern WORD = Pattern.compile("=\\?(?<charset>[A-Za-z0-9._-]{1,40})\\?(?<form>[BbQq])\\?(?<text>[!->@-~]*)\\?=");
-    private static final Pattern BETWEEN = Pattern.compile("(?<=\\?=)[ \t]+(?==\\?)");
+    private static final Pattern WORD_SEPARATOR = Pattern.compile("(?<=\\?=)[ \t]+(?==\\?)");
     private static final Pattern ESCAPE = Pattern.compile("=([0-9A-Fa-f]{2})");
 
     private EncodedWord() {}
@@ -33,7 +33,7 @@ final class EncodedWord {
     static String decode(String sent) {
         if (!sent.contains("=?")) return sent;
         // Whitespace between two encoded words is only a separator.
-        return WORD.matcher(BETWEEN.matcher(sent).replaceAll("")).replaceAll(word -> Matcher.quoteReplacement(decode(word.group(),
+        return WORD.matcher(WORD_SEPARATOR.matcher(sent).replaceAll("")).replaceAll(word -> Matcher.quoteReplacement(decode(word.group(),
                 word.group(1), word.group(2), word.group(3))));
     }
 

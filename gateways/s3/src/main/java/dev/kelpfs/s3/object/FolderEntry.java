@@ -54,7 +54,7 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
     private static Optional<Entry> parse(ByteString marker) {
         try {
             return Optional.of(Entry.parseFrom(marker));
-        } catch (InvalidProtocolBufferException damaged) {
+        } catch (InvalidProtocolBufferException corrupt) {
             return Optional.empty();
         }
     }

@@ -39,7 +39,7 @@ public final class ObjectAttributes {
     private static final String CHECKSUM_HEADER = "x-seaweedfs-checksum-algorithm";
     private static final String CHECKSUM_VALUE = "x-seaweedfs-checksum-value";
     private static final String CHECKSUM_TYPE = "x-seaweedfs-checksum-type";
-    private static final Set<String> OF_CONTENT = Set.of(ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE);
+    private static final Set<String> CONTENT_ATTRIBUTES = Set.of(ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE);
     private static final int MAX_METADATA_BYTES = 2048;
     private static final Set<String> STORAGE_CLASSES = Set.of(
             "STANDARD", "REDUCED_REDUNDANCY", "STANDARD_IA", "ONEZONE_IA", "INTELLIGENT_TIERING", "GLACIER", "DEEP_ARCHIVE", "OUTPOSTS",
@@ -57,7 +57,7 @@ public final class ObjectAttributes {
         for (String name : HEADERS) {
             String value = headers.get(name);
             if (value == null) continue;
-            String kept = name.equals("Content-Encoding") ? withoutFrame(value) : value;
+            String kept = name.equals("Content-Encoding") ? withoutAwsChunked(value) : value;
             if (name.equals(REDIRECT) && !kept.matches("(?s)(/|https?://).*")) throw S3Error.INVALID_REDIRECT_LOCATION.failure();
             if (!kept.isEmpty()) attributes.put(name, bytes(kept));
         }
@@ -95,16 +95,16 @@ public final class ObjectAttributes {
     }
 
     /** Returns the attributes that describe an object's content, including its parts. */
-    static Map<String, ByteString> ofContent(Map<String, ByteString> attributes) {
+    static Map<String, ByteString> contentAttributes(Map<String, ByteString> attributes) {
         Map<String, ByteString> kept = new LinkedHashMap<>();
         attributes.forEach((name, value) -> {
-            if (OF_CONTENT.contains(name) || name.startsWith("X-Seaweedfs-")) kept.put(name, value);
+            if (CONTENT_ATTRIBUTES.contains(name) || name.startsWith("X-Seaweedfs-")) kept.put(name, value);
         });
         return kept;
     }
 
     /** Removes {@code aws-chunked}, which is an encoding of the request, not of the object. */
-    private static String withoutFrame(String encodings) {
+    private static String withoutAwsChunked(String encodings) {
         return Arrays.stream(encodings.split(",")).map(String::strip)
                 .filter(each -> !each.isEmpty() && !each.toLowerCase(Locale.ROOT).equals("aws-chunked")).collect(Collectors.joining(","));
     }

@@ -62,13 +62,13 @@ public final class ObjectHandlers {
         boolean withChecksum = call.header("x-amz-checksum-mode").equalsIgnoreCase("ENABLED") && call.header("range").isEmpty();
         boolean isRead = !call.request().method().name().equals("HEAD");
         if (!isRead && part.isPresent()) return part.get().describe(object, options, withChecksum);
-        StoredObject here = isRead ? objects.withContent(call.bucket(), object) : object;
+        StoredObject local = isRead ? objects.withContent(call.bucket(), object) : object;
         // HEAD returns only metadata, which needs no decryption.
         RangeSource content = isRead
-                ? encryption.read(call.request().headers(), here.entry()) : (from, count) -> InputStream.nullInputStream();
-        boolean isInChunks = Encryption.isPlain(here.entry()) && here.entry().getContent().isEmpty();
-        ContentSource whole = isInChunks ? objects.files().content(here.entry().getChunksList(), here.bytes())
-                : StoredContent.of(content, here.bytes());
+                ? encryption.read(call.request().headers(), local.entry()) : (from, count) -> InputStream.nullInputStream();
+        boolean isInChunks = Encryption.isPlain(local.entry()) && local.entry().getContent().isEmpty();
+        ContentSource whole = isInChunks ? objects.files().content(local.entry().getChunksList(), local.bytes())
+                : StoredContent.of(content, local.bytes());
         Response response = ranges.of(call.request(), whole, each -> object.describe(each, options, withChecksum));
         part.filter(each -> each.count() > 0).ifPresent(each -> response.header("x-amz-mp-parts-count", Long.toString(each.count())));
         if (response.status() != NOT_SATISFIABLE) return response;
@@ -82,10 +82,10 @@ public final class ObjectHandlers {
         ObjectTree.requireWritable(call.key());
         Map<String, ByteString> attributes = uploads.of(call.request().headers(), call.caller(), call.bucket());
         String type = call.header("content-type");
-        ContentEncryption protection = encryption.forObject(call.request().headers(), objects.requireBucket(call.bucket()));
+        ContentEncryption contentEncryption = encryption.forObject(call.request().headers(), objects.requireBucket(call.bucket()));
         UploadBody body = call.upload();
         StoredObject stored = writer.write(
-                call.address(), body, body.expectedBytes(), type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type, protection,
+                call.address(), body, body.expectedBytes(), type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type, contentEncryption,
                 () -> {
                     body.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
                     return attributes;

@@ -78,11 +78,11 @@ public final class ObjectTree {
 
     /** Returns the path of an unversioned object; {@code a} and {@code a/} have the same path. */
     public EntryPath path(ObjectAddress address) {
-        return place(address).object();
+        return location(address).object();
     }
 
-    private KeyPlace place(ObjectAddress address) {
-        return new KeyPlace(bucket(address.bucket()), address.key());
+    private KeyLocation location(ObjectAddress address) {
+        return new KeyLocation(bucket(address.bucket()), address.key());
     }
 
     /** Returns whether a key is reserved for the server. */
@@ -139,15 +139,15 @@ public final class ObjectTree {
     private Optional<StoredObject> find(EntryLookup entries, ObjectAddress address, String version) throws IOException {
         // Read the bucket outside the transaction to avoid locking all of it. It cannot change in the meantime, because
         // a lock on an object also covers its ancestors.
-        boolean isPossible = !address.bucket().startsWith(".") && !isReserved(address.key())
-                && (version.isEmpty() || VersionId.isPossible(version));
-        Optional<Entry> settings = isPossible ? files.find(bucket(address.bucket())) : Optional.empty();
+        boolean isValid = !address.bucket().startsWith(".") && !isReserved(address.key())
+                && (version.isEmpty() || VersionId.isValid(version));
+        Optional<Entry> settings = isValid ? files.find(bucket(address.bucket())) : Optional.empty();
         if (settings.isEmpty()) return Optional.empty();
-        KeyPlace place = place(address);
-        if (Versioning.of(settings.get()) == Versioning.OFF || !place.canHaveVersions()) {
-            return version.isEmpty() || version.equals(VersionId.NULL) ? PlainObjects.find(entries, place) : Optional.empty();
+        KeyLocation location = location(address);
+        if (Versioning.of(settings.get()) == Versioning.OFF || !location.canHaveVersions()) {
+            return version.isEmpty() || version.equals(VersionId.NULL) ? PlainObjects.find(entries, location) : Optional.empty();
         }
-        return version.isEmpty() ? versions.latest(entries, place) : versions.find(entries, place, version);
+        return version.isEmpty() ? versions.latest(entries, location) : versions.find(entries, location, version);
     }
 
     /**
@@ -168,9 +168,9 @@ public final class ObjectTree {
     public Optional<StoredObject> latest(ObjectAddress address, Optional<Entry> object, Optional<Entry> folder) throws IOException {
         if (folder.isEmpty()) return object.map(entry -> new StoredObject(address.key(), entry));
         VersionFolder pointer = new VersionFolder(folder.get());
-        Optional<Entry> shown = pointer.isNullLatest() ? object : pointer.latest();
-        Optional<StoredObject> latest = shown.isPresent() ? shown.map(entry -> new StoredObject(address.key(), entry))
-                : versions.latest(files, place(address));
+        Optional<Entry> listed = pointer.isNullLatest() ? object : pointer.latest();
+        Optional<StoredObject> latest = listed.isPresent() ? listed.map(entry -> new StoredObject(address.key(), entry))
+                : versions.latest(files, location(address));
         return latest.filter(each -> !each.isDeleteMarker());
     }
 
@@ -185,7 +185,7 @@ public final class ObjectTree {
     public boolean versions(
             ObjectAddress address, Optional<Entry> object, Optional<Entry> folder, String after, VersionVisitor visitor)
             throws IOException {
-        return new VersionSequence(files, place(address), object, folder, visitor).visit(after);
+        return new VersionSequence(files, location(address), object, folder, visitor).visit(after);
     }
 
     /**
@@ -209,7 +209,7 @@ public final class ObjectTree {
     }
 
     private StoredObject require(EntryLookup entries, ObjectAddress address, String version) throws IOException {
-        requirePossible(version);
+        requireValidVersionId(version);
         Optional<StoredObject> found = find(entries, address, version);
         if (found.isEmpty()) {
             requireBucket(address.bucket());
@@ -229,14 +229,14 @@ public final class ObjectTree {
      *
      * @throws S3Exception InvalidArgument if it is malformed
      */
-    static void requirePossible(String version) {
-        if (!version.isEmpty() && !VersionId.isPossible(version)) throw S3Error.INVALID_ARGUMENT.failure("Invalid version id specified");
+    static void requireValidVersionId(String version) {
+        if (!version.isEmpty() && !VersionId.isValid(version)) throw S3Error.INVALID_ARGUMENT.failure("Invalid version id specified");
     }
 
     /** Prepares an object for reading by fetching its content if it is only in mounted remote storage. */
     StoredObject withContent(String bucket, StoredObject object) throws IOException {
         if (!EntryContent.isRemoteOnly(object.entry())) return object;
-        EntryPath path = ObjectVersions.path(place(new ObjectAddress(bucket, object.key())), object);
+        EntryPath path = ObjectVersions.path(location(new ObjectAddress(bucket, object.key())), object);
         return new StoredObject(object.key(), files.fetch(path, object.entry()));
     }
 
@@ -248,17 +248,17 @@ public final class ObjectTree {
      * @return the object as stored
      */
     public StoredObject put(FileTree.Changes changes, ObjectAddress address, Entry object) throws IOException {
-        KeyPlace place = place(address);
+        KeyLocation location = location(address);
         Entry settings = requireBucket(address.bucket());
         Instant created = Instant.ofEpochSecond(object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
         return switch (Versioning.of(settings)) {
             case OFF -> {
-                PlainObjects.put(changes, place, object);
+                PlainObjects.put(changes, location, object);
                 yield new StoredObject(address.key(), object);
             }
-            case ENABLED -> versions.add(changes, place, DefaultRetention.of(settings)
+            case ENABLED -> versions.add(changes, location, DefaultRetention.of(settings)
                     .map(retention -> retention.protect(object, created)).orElse(object));
-            case SUSPENDED -> versions.putNull(changes, place, object);
+            case SUSPENDED -> versions.putNull(changes, location, object);
         };
     }
 
@@ -273,7 +273,7 @@ public final class ObjectTree {
         return files.change(List.of(path(address)), changes -> {
             StoredObject current = require(EntryLookup.in(changes, files), address, version);
             Entry changed = edit.apply(current.entry());
-            ObjectVersions.replace(changes, place(address), current, changed);
+            ObjectVersions.replace(changes, location(address), current, changed);
             return new StoredObject(address.key(), changed);
         });
     }
@@ -285,44 +285,44 @@ public final class ObjectTree {
      * @return the marker, or empty if the bucket is unversioned
      */
     public Optional<StoredObject> delete(FileTree.Changes changes, ObjectAddress address, String owner) throws IOException {
-        KeyPlace place = place(address);
+        KeyLocation location = location(address);
         Versioning versioning = Versioning.of(requireBucket(address.bucket()));
         if (versioning == Versioning.OFF) {
-            PlainObjects.delete(changes, place);
+            PlainObjects.delete(changes, location);
             return Optional.empty();
         }
         Entry marker = Entry.newBuilder().setAttributes(ObjectWriter.times(clock.instant()))
                 .putExtended(VersionFolder.DELETE_MARKER, ByteString.copyFromUtf8("true"))
                 .putExtended(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner)).build();
         return Optional.of(versioning == Versioning.ENABLED
-                ? versions.add(changes, place, marker) : versions.putNullMarker(changes, place, marker));
+                ? versions.add(changes, location, marker) : versions.putNullMarker(changes, location, marker));
     }
 
     /** Changes a version's storage class without moving its data. */
     public void putStorageClass(FileTree.Changes changes, String bucket, StoredObject version, String storageClass) throws IOException {
         Entry changed = version.entry().toBuilder()
                 .putExtended(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.bytes(storageClass)).build();
-        KeyPlace place = place(new ObjectAddress(bucket, version.key()));
-        if (place.canHaveVersions()) versions.describe(changes, place, version, changed);
-        ObjectVersions.replace(changes, place, version, changed);
+        KeyLocation location = location(new ObjectAddress(bucket, version.key()));
+        if (location.canHaveVersions()) versions.updateSummary(changes, location, version, changed);
+        ObjectVersions.replace(changes, location, version, changed);
     }
 
     /** Returns whether a delete marker is its object's only version. */
     public boolean isOnlyVersion(FileTree.Changes changes, String bucket, StoredObject marker) throws IOException {
-        return ObjectVersions.isOnlyVersion(EntryLookup.in(changes, files), place(new ObjectAddress(bucket, marker.key())), marker);
+        return ObjectVersions.isOnlyVersion(EntryLookup.in(changes, files), location(new ObjectAddress(bucket, marker.key())), marker);
     }
 
     /** Permanently deletes one version. The caller must have checked Object Lock. */
     public void deleteVersion(FileTree.Changes changes, String bucket, StoredObject version) throws IOException {
-        KeyPlace place = place(new ObjectAddress(bucket, version.key()));
-        if (place.canHaveVersions()) versions.remove(changes, place, version);
-        else PlainObjects.delete(changes, place);
+        KeyLocation location = location(new ObjectAddress(bucket, version.key()));
+        if (location.canHaveVersions()) versions.remove(changes, location, version);
+        else PlainObjects.delete(changes, location);
     }
 
     /** Removes empty parent directories of a deleted object, unless they are objects themselves. */
     public void removeEmptyFolders(ObjectAddress deleted) throws IOException {
         EntryPath top = bucket(deleted.bucket());
-        for (EntryPath folder = place(deleted).directory(); folder.isBelow(top); folder = folder.parent()) {
+        for (EntryPath folder = location(deleted).directory(); folder.isBelow(top); folder = folder.parent()) {
             if (!looksEmpty(folder)) return;
             EntryPath each = folder;
             boolean removed = files.change(List.of(each), changes -> {

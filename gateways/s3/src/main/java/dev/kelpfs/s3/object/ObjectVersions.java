@@ -34,38 +34,38 @@ final class ObjectVersions {
     }
 
     /** Finds the latest version, which may be a delete marker. */
-    Optional<StoredObject> latest(EntryLookup entries, KeyPlace place) throws IOException {
-        Optional<VersionFolder> folder = folder(entries, place);
+    Optional<StoredObject> latest(EntryLookup entries, KeyLocation location) throws IOException {
+        Optional<VersionFolder> folder = folder(entries, location);
         if (folder.isEmpty()) {
-            Optional<StoredObject> only = plain(entries, place);
+            Optional<StoredObject> only = plain(entries, location);
             // Outside a transaction, a version may have been added and the null version deleted between the two reads.
-            return only.isPresent() || folder(entries, place).isEmpty() ? only : latest(entries, place);
+            return only.isPresent() || folder(entries, location).isEmpty() ? only : latest(entries, location);
         }
-        Optional<StoredObject> named = folder.get().isNullLatest() ? plain(entries, place)
-                : folder.get().latestName().isEmpty() ? Optional.empty() : file(entries, place, folder.get().latestName());
-        return named.isPresent() ? named : newest(entries, place, "");
+        Optional<StoredObject> named = folder.get().isNullLatest() ? plain(entries, location)
+                : folder.get().latestName().isEmpty() ? Optional.empty() : file(entries, location, folder.get().latestName());
+        return named.isPresent() ? named : newest(entries, location, "");
     }
 
     /** Finds a version, which may be a delete marker, by its ID. */
-    Optional<StoredObject> find(EntryLookup entries, KeyPlace place, String id) throws IOException {
-        return id.equals(VersionId.NULL) ? nullVersion(entries, place) : file(entries, place, VersionFolder.fileName(id));
+    Optional<StoredObject> find(EntryLookup entries, KeyLocation location, String id) throws IOException {
+        return id.equals(VersionId.NULL) ? nullVersion(entries, location) : file(entries, location, VersionFolder.fileName(id));
     }
 
-    private static Optional<VersionFolder> folder(EntryLookup entries, KeyPlace place) throws IOException {
-        return entries.find(place.versions()).filter(EntryMode::isDirectory).map(VersionFolder::new);
+    private static Optional<VersionFolder> folder(EntryLookup entries, KeyLocation location) throws IOException {
+        return entries.find(location.versions()).filter(EntryMode::isDirectory).map(VersionFolder::new);
     }
 
-    private static Optional<StoredObject> plain(EntryLookup entries, KeyPlace place) throws IOException {
-        return PlainObjects.find(entries, place).map(StoredObject::asNullVersion);
+    private static Optional<StoredObject> plain(EntryLookup entries, KeyLocation location) throws IOException {
+        return PlainObjects.find(entries, location).map(StoredObject::asNullVersion);
     }
 
-    static Optional<StoredObject> nullVersion(EntryLookup entries, KeyPlace place) throws IOException {
-        Optional<StoredObject> object = plain(entries, place);
-        return object.isPresent() ? object : file(entries, place, VersionFolder.NULL_MARKER);
+    static Optional<StoredObject> nullVersion(EntryLookup entries, KeyLocation location) throws IOException {
+        Optional<StoredObject> object = plain(entries, location);
+        return object.isPresent() ? object : file(entries, location, VersionFolder.NULL_MARKER);
     }
 
-    private static Optional<StoredObject> file(EntryLookup entries, KeyPlace place, String name) throws IOException {
-        return entries.find(place.versions().child(name)).map(entry -> StoredObject.ofVersion(place.key(), entry));
+    private static Optional<StoredObject> file(EntryLookup entries, KeyLocation location, String name) throws IOException {
+        return entries.find(location.versions().child(name)).map(entry -> StoredObject.ofVersion(location.key(), entry));
     }
 
     /**
@@ -73,75 +73,75 @@ final class ObjectVersions {
      *
      * @param except the ID of a version to ignore; empty for none
      */
-    private static Optional<StoredObject> newest(EntryLookup entries, KeyPlace place, String except) throws IOException {
+    private static Optional<StoredObject> newest(EntryLookup entries, KeyLocation location, String except) throws IOException {
         StoredObject[] best = new StoredObject[1];
-        entries.list(place.versions(), NameRange.startingWith(VersionFolder.fileName("")), entry -> {
+        entries.list(location.versions(), NameRange.startingWith(VersionFolder.fileName("")), entry -> {
             if (entry.getName().equals(VersionFolder.NULL_MARKER)) return true;
-            StoredObject version = StoredObject.ofVersion(place.key(), entry);
+            StoredObject version = StoredObject.ofVersion(location.key(), entry);
             if (version.versionId().equals(except)) return true;
             if (best[0] == null || version.versionNanos() > best[0].versionNanos()) best[0] = version;
             // IDs with reversed timestamps are already ordered, and sort after all others.
             return !VersionId.isReversed(version.versionId());
         });
-        Optional<StoredObject> withoutId = except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, place);
-        if (best[0] == null || (withoutId.isPresent() && withoutId.get().versionNanos() > best[0].versionNanos())) return withoutId;
+        Optional<StoredObject> nullCandidate = except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, location);
+        if (best[0] == null || (nullCandidate.isPresent() && nullCandidate.get().versionNanos() > best[0].versionNanos())) return nullCandidate;
         return Optional.of(best[0]);
     }
 
     /** Adds a version and makes it the latest. */
-    StoredObject add(Changes changes, KeyPlace place, Entry object) throws IOException {
-        Optional<StoredObject> former = latest(EntryLookup.in(changes, files), place);
-        long nanos = nanosAfter(former, object);
-        VersionFolder folder = folder(EntryLookup.in(changes, files), place).orElseGet(() -> VersionFolder.create(object.getAttributes()));
+    StoredObject add(Changes changes, KeyLocation location, Entry object) throws IOException {
+        Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
+        long nanos = nanosAfter(previous, object);
+        VersionFolder folder = folder(EntryLookup.in(changes, files), location).orElseGet(() -> VersionFolder.create(object.getAttributes()));
         boolean isReversed = VersionId.nanos(folder.latestId()).isEmpty() || VersionId.isReversed(folder.latestId());
         String id = VersionId.of(nanos, random.nextLong(), isReversed);
         Entry version = version(object, id, nanos);
-        demote(changes, place, former, nanos);
-        putLatest(changes, place, folder, VersionFolder.fileName(id), version);
-        return new StoredObject(place.key(), version);
+        demote(changes, location, previous, nanos);
+        putLatest(changes, location, folder, VersionFolder.fileName(id), version);
+        return new StoredObject(location.key(), version);
     }
 
     /** Replaces the null version and makes it the latest. */
-    StoredObject putNull(Changes changes, KeyPlace place, Entry object) throws IOException {
-        Optional<StoredObject> former = latest(EntryLookup.in(changes, files), place);
-        long nanos = nanosAfter(former, object);
+    StoredObject putNull(Changes changes, KeyLocation location, Entry object) throws IOException {
+        Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
+        long nanos = nanosAfter(previous, object);
         Entry version = version(object, VersionId.NULL, nanos);
-        demote(changes, place, former.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
-        PlainObjects.put(changes, place, version);
-        Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), place);
+        demote(changes, location, previous.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
+        PlainObjects.put(changes, location, version);
+        Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), location);
         if (folder.isPresent()) {
-            changes.delete(place.versions().child(VersionFolder.NULL_MARKER));
-            if (changes.isEmpty(place.versions())) changes.delete(place.versions());
-            else changes.put(place.versions(), folder.get().withNullLatest().entry());
+            changes.delete(location.versions().child(VersionFolder.NULL_MARKER));
+            if (changes.isEmpty(location.versions())) changes.delete(location.versions());
+            else changes.put(location.versions(), folder.get().withNullLatest().entry());
         }
-        return new StoredObject(place.key(), version);
+        return new StoredObject(location.key(), version);
     }
 
     /** Replaces the null version with a delete marker and makes that the latest version. */
-    StoredObject putNullMarker(Changes changes, KeyPlace place, Entry marker) throws IOException {
-        Optional<StoredObject> former = latest(EntryLookup.in(changes, files), place);
-        long nanos = nanosAfter(former, marker);
+    StoredObject putNullMarker(Changes changes, KeyLocation location, Entry marker) throws IOException {
+        Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
+        long nanos = nanosAfter(previous, marker);
         Entry version = version(marker, VersionId.NULL, nanos);
-        demote(changes, place, former.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
-        VersionFolder folder = folder(EntryLookup.in(changes, files), place).orElseGet(() -> VersionFolder.create(marker.getAttributes()));
+        demote(changes, location, previous.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
+        VersionFolder folder = folder(EntryLookup.in(changes, files), location).orElseGet(() -> VersionFolder.create(marker.getAttributes()));
         // Write the marker first, so that change log consumers can tell that the null version was replaced rather than
         // deleted.
-        putLatest(changes, place, folder, VersionFolder.NULL_MARKER, version);
-        PlainObjects.delete(changes, place);
-        return new StoredObject(place.key(), version);
+        putLatest(changes, location, folder, VersionFolder.NULL_MARKER, version);
+        PlainObjects.delete(changes, location);
+        return new StoredObject(location.key(), version);
     }
 
-    private static void putLatest(Changes changes, KeyPlace place, VersionFolder folder, String name, Entry version) throws IOException {
-        changes.put(place.versions(), folder.withLatest(name, version, EntryContent.size(version)).entry());
-        changes.put(place.versions().child(name), version);
+    private static void putLatest(Changes changes, KeyLocation location, VersionFolder folder, String name, Entry version) throws IOException {
+        changes.put(location.versions(), folder.withLatest(name, version, EntryContent.size(version)).entry());
+        changes.put(location.versions().child(name), version);
     }
 
     /**
      * Returns the timestamp for a new version, which is later than the previous one even if the clock went backward.
      */
-    private static long nanosAfter(Optional<StoredObject> former, Entry object) {
+    private static long nanosAfter(Optional<StoredObject> previous, Entry object) {
         long nanos = EpochNanos.of(object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
-        return Math.max(nanos, former.map(each -> each.versionNanos() + 1).orElse(0L));
+        return Math.max(nanos, previous.map(each -> each.versionNanos() + 1).orElse(0L));
     }
 
     private static Entry version(Entry object, String id, long nanos) {
@@ -153,54 +153,54 @@ final class ObjectVersions {
     }
 
     /** Records when a version became noncurrent, for lifecycle rules. */
-    private static void demote(Changes changes, KeyPlace place, Optional<StoredObject> former, long nanos) throws IOException {
-        if (former.isEmpty()) return;
+    private static void demote(Changes changes, KeyLocation location, Optional<StoredObject> previous, long nanos) throws IOException {
+        if (previous.isEmpty()) return;
         ByteString since = ByteString.copyFromUtf8(Long.toString(nanos));
-        replace(changes, place, former.get(), former.get().entry().toBuilder().putExtended(VersionFolder.NONCURRENT_SINCE, since).build());
+        replace(changes, location, previous.get(), previous.get().entry().toBuilder().putExtended(VersionFolder.NONCURRENT_SINCE, since).build());
     }
 
     /** Updates the listing summary of a version. Must be called before the version itself is changed. */
-    void describe(Changes changes, KeyPlace place, StoredObject version, Entry changed) throws IOException {
+    void updateSummary(Changes changes, KeyLocation location, StoredObject version, Entry changed) throws IOException {
         if (version.isPlain()) return;
-        String name = path(place, version).name();
-        Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), place).filter(each -> each.latestName().equals(name));
-        if (folder.isPresent()) changes.put(place.versions(), folder.get().withLatest(name, changed, version.bytes()).entry());
+        String name = path(location, version).name();
+        Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), location).filter(each -> each.latestName().equals(name));
+        if (folder.isPresent()) changes.put(location.versions(), folder.get().withLatest(name, changed, version.bytes()).entry());
     }
 
     /** Changes attributes of a version that do not appear in listings. */
-    static void replace(Changes changes, KeyPlace place, StoredObject version, Entry changed) throws IOException {
-        if (version.isPlain()) PlainObjects.put(changes, place, changed);
-        else changes.put(path(place, version), changed);
+    static void replace(Changes changes, KeyLocation location, StoredObject version, Entry changed) throws IOException {
+        if (version.isPlain()) PlainObjects.put(changes, location, changed);
+        else changes.put(path(location, version), changed);
     }
 
     /** Returns the path of a version's entry. */
-    static EntryPath path(KeyPlace place, StoredObject version) {
-        return version.isPlain() ? place.object() : place.versions().child(VersionFolder.fileName(version.versionId()));
+    static EntryPath path(KeyLocation location, StoredObject version) {
+        return version.isPlain() ? location.object() : location.versions().child(VersionFolder.fileName(version.versionId()));
     }
 
     /** Returns whether a delete marker is the only version. */
-    static boolean isOnlyVersion(EntryLookup entries, KeyPlace place, StoredObject marker) throws IOException {
+    static boolean isOnlyVersion(EntryLookup entries, KeyLocation location, StoredObject marker) throws IOException {
         List<String> names = new ArrayList<>();
-        entries.list(place.versions(), NameRange.ALL, entry -> names.add(entry.getName()) && names.size() < 2);
-        return names.equals(List.of(VersionFolder.fileName(marker.versionId()))) && plain(entries, place).isEmpty();
+        entries.list(location.versions(), NameRange.ALL, entry -> names.add(entry.getName()) && names.size() < 2);
+        return names.equals(List.of(VersionFolder.fileName(marker.versionId()))) && plain(entries, location).isEmpty();
     }
 
     /** Deletes a version. If it was the latest, the next newest takes its place. */
-    void remove(Changes changes, KeyPlace place, StoredObject version) throws IOException {
+    void remove(Changes changes, KeyLocation location, StoredObject version) throws IOException {
         EntryLookup before = EntryLookup.in(changes, files);
-        boolean wasLatest = latest(before, place).filter(each -> each.versionId().equals(version.versionId())).isPresent();
-        Optional<StoredObject> next = wasLatest ? newest(before, place, version.versionId()) : Optional.empty();
-        if (version.isPlain()) PlainObjects.delete(changes, place);
-        else changes.delete(path(place, version));
-        Optional<VersionFolder> folder = folder(before, place);
+        boolean wasLatest = latest(before, location).filter(each -> each.versionId().equals(version.versionId())).isPresent();
+        Optional<StoredObject> next = wasLatest ? newest(before, location, version.versionId()) : Optional.empty();
+        if (version.isPlain()) PlainObjects.delete(changes, location);
+        else changes.delete(path(location, version));
+        Optional<VersionFolder> folder = folder(before, location);
         if (folder.isEmpty()) return;
-        if (changes.isEmpty(place.versions())) {
-            changes.delete(place.versions());
+        if (changes.isEmpty(location.versions())) {
+            changes.delete(location.versions());
         } else if (wasLatest) {
             VersionFolder changed = next.filter(each -> !each.isPlain())
-                    .map(each -> folder.get().withLatest(path(place, each).name(), each.entry(), each.bytes()))
+                    .map(each -> folder.get().withLatest(path(location, each).name(), each.entry(), each.bytes()))
                     .orElseGet(folder.get()::withNullLatest);
-            changes.put(place.versions(), changed.entry());
+            changes.put(location.versions(), changed.entry());
         }
     }
 }

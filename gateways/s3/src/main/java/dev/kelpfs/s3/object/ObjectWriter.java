@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.s3.encryption.ContentEncryption;
@@ -58,12 +58,12 @@ public final class ObjectWriter {
      * @throws S3Exception if the object is rejected, including by the stream; nothing is stored in that case
      */
     public StoredObject write(
-            ObjectAddress address, InputStream content, long expectedBytes, String mime, ContentEncryption protection,
+            ObjectAddress address, InputStream content, long expectedBytes, String mime, ContentEncryption encryption,
             Attributes attributes, Check check)
             throws IOException {
         objects.requireBucket(address.bucket());
         InputStream rest = content;
-        if (address.key().endsWith("/") && protection == ContentEncryption.NONE) {
+        if (address.key().endsWith("/") && encryption == ContentEncryption.NONE) {
             byte[] start = content.readNBytes(FolderEntry.MAX_CONTENT_BYTES + 1);
             if (start.length <= FolderEntry.MAX_CONTENT_BYTES) {
                 WrittenContent inline = new WrittenContent(
@@ -72,8 +72,8 @@ public final class ObjectWriter {
             }
             rest = new SequenceInputStream(new ByteArrayInputStream(start), content);
         }
-        return protection.write(
-                objects.files(), objects.path(address), rest, WriteTerms.of(mime, expectedBytes),
+        return encryption.write(
+                objects.files(), objects.path(address), rest, WriteSpec.of(mime, expectedBytes),
                 stored -> entry(stored.written(), mime, attributes.get()).toBuilder().putAllExtended(stored.attributes()).build(),
                 entry -> commit(address, entry, check));
     }
@@ -105,8 +105,8 @@ public final class ObjectWriter {
             String bucket, StoredObject object, String mime, Map<String, ByteString> attributes, Check check) throws IOException {
         Entry old = object.entry();
         // A hard link can share the data, and remote storage or a TTL controls its deletion independently.
-        boolean isAlone = old.getHardLinkId().isEmpty() && !old.hasRemoteEntry() && old.getAttributes().getTtlSec() == 0;
-        if (!isAlone) return Optional.empty();
+        boolean ownsData = old.getHardLinkId().isEmpty() && !old.hasRemoteEntry() && old.getAttributes().getTtlSec() == 0;
+        if (!ownsData) return Optional.empty();
         ObjectAddress address = new ObjectAddress(bucket, object.key());
         return objects.files().change(List.of(objects.path(address)), changes -> {
             Optional<StoredObject> current = objects.find(changes, address);
@@ -119,7 +119,7 @@ public final class ObjectWriter {
                     .setAttributes(times(clock.instant()).setMime(mime)
                             .setFileSize(old.getAttributes().getFileSize()).setMd5(old.getAttributes().getMd5()))
                     .clearExtended().putAllExtended(attributes)
-                    .putAllExtended(ObjectAttributes.ofContent(old.getExtendedMap())).build();
+                    .putAllExtended(ObjectAttributes.contentAttributes(old.getExtendedMap())).build();
             return Optional.of(objects.put(changes, address, changed));
         });
     }

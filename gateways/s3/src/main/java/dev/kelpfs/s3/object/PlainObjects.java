@@ -16,9 +16,9 @@ final class PlainObjects {
 
     private PlainObjects() {}
 
-    static Optional<StoredObject> find(EntryLookup entries, KeyPlace place) throws IOException {
-        return entries.find(place.object()).flatMap(entry -> at(entry, place.isMarker()))
-                .map(entry -> new StoredObject(place.key(), entry));
+    static Optional<StoredObject> find(EntryLookup entries, KeyLocation location) throws IOException {
+        return entries.find(location.object()).flatMap(entry -> at(entry, location.isMarker()))
+                .map(entry -> new StoredObject(location.key(), entry));
     }
 
     /**
@@ -33,24 +33,24 @@ final class PlainObjects {
     }
 
     /** Creates or replaces an object. */
-    static void put(Changes changes, KeyPlace place, Entry object) throws IOException {
-        Optional<Entry> current = changes.find(place.object());
+    static void put(Changes changes, KeyLocation location, Entry object) throws IOException {
+        Optional<Entry> current = changes.find(location.object());
         boolean isDirectory = current.isPresent() && EntryMode.isDirectory(current.get());
-        if (!place.isMarker()) {
+        if (!location.isMarker()) {
             Entry file = asFile(object);
-            changes.put(place.object(), isDirectory ? FolderEntry.of(current.get()).withObject(Optional.of(file)).toEntry() : file);
+            changes.put(location.object(), isDirectory ? FolderEntry.of(current.get()).withObject(Optional.of(file)).toEntry() : file);
             return;
         }
         if (isDirectory) {
-            changes.put(place.object(), FolderEntry.of(current.get()).withMarker(Optional.of(object)).toEntry());
+            changes.put(location.object(), FolderEntry.of(current.get()).withMarker(Optional.of(object)).toEntry());
             return;
         }
-        Entry directory = Entry.newBuilder().setName(place.object().name()).setIsDirectory(true)
+        Entry directory = Entry.newBuilder().setName(location.object().name()).setIsDirectory(true)
                 .setAttributes(object.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | FILE_MODE | EntryMode.SEARCHABLE))
                 .build();
         // A directory cannot replace a file, so delete the file first; the new entry keeps its content.
-        if (current.isPresent()) changes.deleteKeepingData(place.object());
-        changes.put(place.object(), new FolderEntry(directory, current, Optional.of(object)).toEntry());
+        if (current.isPresent()) changes.deleteKeepingData(location.object());
+        changes.put(location.object(), new FolderEntry(directory, current, Optional.of(object)).toEntry());
     }
 
     static Entry asFile(Entry object) {
@@ -58,16 +58,16 @@ final class PlainObjects {
     }
 
     /** Deletes an object if it exists, but not the objects under it. */
-    static void delete(Changes changes, KeyPlace place) throws IOException {
-        Optional<Entry> current = changes.find(place.object());
-        if (current.isEmpty() || at(current.get(), place.isMarker()).isEmpty()) return;
+    static void delete(Changes changes, KeyLocation location) throws IOException {
+        Optional<Entry> current = changes.find(location.object());
+        if (current.isEmpty() || at(current.get(), location.isMarker()).isEmpty()) return;
         if (!EntryMode.isDirectory(current.get())) {
-            changes.delete(place.object());
+            changes.delete(location.object());
             return;
         }
         FolderEntry folder = FolderEntry.of(current.get());
-        FolderEntry rest = place.isMarker() ? folder.withMarker(Optional.empty()) : folder.withObject(Optional.empty());
-        if (rest.isPlain() && changes.isEmpty(place.object())) changes.delete(place.object());
-        else changes.put(place.object(), rest.toEntry());
+        FolderEntry rest = location.isMarker() ? folder.withMarker(Optional.empty()) : folder.withObject(Optional.empty());
+        if (rest.isPlain() && changes.isEmpty(location.object())) changes.delete(location.object());
+        else changes.put(location.object(), rest.toEntry());
     }
 }

@@ -118,8 +118,8 @@ public record StoredObject(String key, Entry entry) {
         for (String name : entry.getExtendedMap().keySet()) {
             if (!name.startsWith(ObjectAttributes.METADATA)) continue;
             String value = ObjectAttributes.text(entry.getExtendedMap(), name);
-            boolean isPossible = Response.isHeaderName(name) && value.chars().noneMatch(character -> character < ' ' || character == 0x7f);
-            if (isPossible) response.header(name.toLowerCase(Locale.ROOT), EncodedWord.encode(value));
+            boolean isValidHeader = Response.isHeaderName(name) && value.chars().noneMatch(character -> character < ' ' || character == 0x7f);
+            if (isValidHeader) response.header(name.toLowerCase(Locale.ROOT), EncodedWord.encode(value));
             else missing++;
         }
         if (missing > 0) response.header("x-amz-missing-meta", Long.toString(missing));
@@ -140,7 +140,7 @@ public record StoredObject(String key, Entry entry) {
         if (tags > 0) response.header("x-amz-tagging-count", Long.toString(tags));
         EncryptionAttributes.describe(response, attributes);
         if (!storageClass().equals("STANDARD")) response.header("x-amz-storage-class", storageClass());
-        if (Restoration.isArchived(this)) response.header(Restoration.HEADER, Restoration.DONE);
+        if (RestoreHandler.isArchived(this)) response.header(RestoreHandler.HEADER, RestoreHandler.DONE);
         if (withChecksum) {
             ObjectAttributes.checksum(attributes).ifPresent(sum -> {
                 response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value());

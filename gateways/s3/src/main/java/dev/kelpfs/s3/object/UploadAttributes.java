@@ -16,12 +16,12 @@ import java.util.Optional;
 /** Builds a new object's attributes from a request: its headers, owner and ACL. */
 public final class UploadAttributes {
     private final ObjectTree objects;
-    private final AclRequests lists;
+    private final AclRequests acls;
     private final InstantSource clock;
 
-    public UploadAttributes(ObjectTree objects, AclRequests lists, InstantSource clock) {
+    public UploadAttributes(ObjectTree objects, AclRequests acls, InstantSource clock) {
         this.objects = objects;
-        this.lists = lists;
+        this.acls = acls;
         this.clock = clock;
     }
 
@@ -43,7 +43,7 @@ public final class UploadAttributes {
         String owner = rules.ownerOf(caller.account().id(), headers.get("x-amz-acl", ""));
         attributes.put(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner));
         attributes.putAll(LockHeaders.parse(headers, settings, clock.instant()).attributes());
-        Optional<AccessControlList> list = lists.ofHeaders(headers, owner, rules.bucketOwner()).map(rules::require);
-        list.ifPresent(wanted -> attributes.put(AccessControlList.ATTRIBUTE, wanted.toAttribute()));
+        Optional<AccessControlList> list = acls.ofHeaders(headers, owner, rules.bucketOwner()).map(rules::require);
+        list.ifPresent(acl -> attributes.put(AccessControlList.ATTRIBUTE, acl.toAttribute()));
     }
 }

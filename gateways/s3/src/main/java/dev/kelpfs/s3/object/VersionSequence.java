@@ -25,12 +25,12 @@ final class VersionSequence {
             Comparator.comparingLong(StoredObject::versionNanos).reversed().thenComparing(StoredObject::versionId);
 
     private final EntryLookup entries;
-    private final KeyPlace place;
+    private final KeyLocation location;
     private final VersionVisitor visitor;
     private final Optional<VersionFolder> folder;
     /** The null version, until it has been visited. */
-    private Optional<StoredObject> withoutId;
-    private long nanosWithoutId;
+    private Optional<StoredObject> nullVersion;
+    private long nullVersionNanos;
     private boolean isFirst;
 
     /**
@@ -38,14 +38,14 @@ final class VersionSequence {
      *
      * @param object the null version, unless it is a delete marker
      */
-    VersionSequence(EntryLookup entries, KeyPlace place, Optional<Entry> object, Optional<Entry> versions, VersionVisitor visitor)
+    VersionSequence(EntryLookup entries, KeyLocation location, Optional<Entry> object, Optional<Entry> versions, VersionVisitor visitor)
             throws IOException {
         this.entries = entries;
-        this.place = place;
+        this.location = location;
         this.visitor = visitor;
         this.folder = versions.map(VersionFolder::new);
-        this.withoutId = object.isPresent() ? object.map(entry -> new StoredObject(place.key(), entry).asNullVersion())
-                : versions.isPresent() ? ObjectVersions.nullVersion(entries, place) : Optional.empty();
+        this.nullVersion = object.isPresent() ? object.map(entry -> new StoredObject(location.key(), entry).asNullVersion())
+                : versions.isPresent() ? ObjectVersions.nullVersion(entries, location) : Optional.empty();
     }
 
     /**
@@ -56,28 +56,28 @@ final class VersionSequence {
      */
     boolean visit(String after) throws IOException {
         isFirst = after.isEmpty();
-        boolean goesOn = (after.isEmpty() || after.equals(VersionId.NULL)) ? visitFromNull(after) : visitAfter(after);
-        return goesOn && (withoutId.isEmpty() || showWithoutId());
+        boolean shouldContinue = (after.isEmpty() || after.equals(VersionId.NULL)) ? visitFromNull(after) : visitAfter(after);
+        return shouldContinue && (nullVersion.isEmpty() || emitNullVersion());
     }
 
     private boolean visitFromNull(String after) throws IOException {
         OptionalLong latest = VersionId.nanos(folder.map(VersionFolder::latestId).orElse(VersionId.NULL));
-        nanosWithoutId = withoutId.map(StoredObject::versionNanos).orElse(Long.MAX_VALUE);
+        nullVersionNanos = nullVersion.map(StoredObject::versionNanos).orElse(Long.MAX_VALUE);
         // SeaweedFS stores null version times in whole seconds, so the latest-version pointer takes precedence.
-        nanosWithoutId = latest.isEmpty() ? Long.MAX_VALUE : Math.min(nanosWithoutId, latest.getAsLong() - 1);
+        nullVersionNanos = latest.isEmpty() ? Long.MAX_VALUE : Math.min(nullVersionNanos, latest.getAsLong() - 1);
         if (after.isEmpty()) return visitFiles("", Long.MAX_VALUE);
         // If the null version was deleted since the previous page, its position is unknown, so visit all versions.
-        boolean isKnown = withoutId.isPresent() && nanosWithoutId < Long.MAX_VALUE;
-        withoutId = Optional.empty();
-        return isKnown ? visitFiles(VersionId.of(nanosWithoutId, -1, true), nanosWithoutId) : visitFiles("", Long.MAX_VALUE);
+        boolean isKnown = nullVersion.isPresent() && nullVersionNanos < Long.MAX_VALUE;
+        nullVersion = Optional.empty();
+        return isKnown ? visitFiles(VersionId.of(nullVersionNanos, -1, true), nullVersionNanos) : visitFiles("", Long.MAX_VALUE);
     }
 
     private boolean visitAfter(String after) throws IOException {
-        Optional<Entry> last = entries.find(place.versions().child(VersionFolder.fileName(after)));
-        long before = last.map(entry -> StoredObject.ofVersion(place.key(), entry).versionNanos())
+        Optional<Entry> last = entries.find(location.versions().child(VersionFolder.fileName(after)));
+        long before = last.map(entry -> StoredObject.ofVersion(location.key(), entry).versionNanos())
                 .orElse(VersionId.nanos(after).orElse(Long.MAX_VALUE));
-        nanosWithoutId = withoutId.map(StoredObject::versionNanos).orElse(0L);
-        if (nanosWithoutId > before) withoutId = Optional.empty();
+        nullVersionNanos = nullVersion.map(StoredObject::versionNanos).orElse(0L);
+        if (nullVersionNanos > before) nullVersion = Optional.empty();
         return visitFiles(after, before);
     }
 
@@ -89,24 +89,24 @@ final class VersionSequence {
      */
     private boolean visitFiles(String after, long before) throws IOException {
         if (folder.isEmpty()) return true;
-        boolean[] goesOn = {true};
+        boolean[] shouldContinue = {true};
         if (isOrdered()) {
             String first = after.isEmpty() ? "" : VersionFolder.fileName(after);
-            entries.list(place.versions(), new NameRange(first, false, ALL.prefix()), entry -> {
-                goesOn[0] = entry.getName().equals(VersionFolder.NULL_MARKER) || show(StoredObject.ofVersion(place.key(), entry));
-                return goesOn[0];
+            entries.list(location.versions(), new NameRange(first, false, ALL.prefix()), entry -> {
+                shouldContinue[0] = entry.getName().equals(VersionFolder.NULL_MARKER) || emit(StoredObject.ofVersion(location.key(), entry));
+                return shouldContinue[0];
             });
-            return goesOn[0];
+            return shouldContinue[0];
         }
         List<StoredObject> all = new ArrayList<>();
-        entries.list(place.versions(), ALL, entry -> {
-            if (!entry.getName().equals(VersionFolder.NULL_MARKER)) all.add(StoredObject.ofVersion(place.key(), entry));
+        entries.list(location.versions(), ALL, entry -> {
+            if (!entry.getName().equals(VersionFolder.NULL_MARKER)) all.add(StoredObject.ofVersion(location.key(), entry));
             return true;
         });
         all.sort(ORDER);
         for (StoredObject each : all) {
             boolean isPast = each.versionNanos() > before || (each.versionNanos() == before && each.versionId().compareTo(after) <= 0);
-            if (!isPast && !show(each)) return false;
+            if (!isPast && !emit(each)) return false;
         }
         return true;
     }
@@ -114,22 +114,22 @@ final class VersionSequence {
     /** Returns whether the file names are in version order, judging by the first one. */
     private boolean isOrdered() throws IOException {
         boolean[] isOrdered = {true};
-        entries.list(place.versions(), ALL, entry -> {
-            isOrdered[0] = VersionId.isReversed(StoredObject.ofVersion(place.key(), entry).versionId())
+        entries.list(location.versions(), ALL, entry -> {
+            isOrdered[0] = VersionId.isReversed(StoredObject.ofVersion(location.key(), entry).versionId())
                     || entry.getName().equals(VersionFolder.NULL_MARKER);
             return false;
         });
         return isOrdered[0];
     }
 
-    private boolean show(StoredObject version) {
-        if (withoutId.isPresent() && nanosWithoutId > version.versionNanos() && !showWithoutId()) return false;
+    private boolean emit(StoredObject version) {
+        if (nullVersion.isPresent() && nullVersionNanos > version.versionNanos() && !emitNullVersion()) return false;
         return visit(version);
     }
 
-    private boolean showWithoutId() {
-        StoredObject version = withoutId.orElseThrow();
-        withoutId = Optional.empty();
+    private boolean emitNullVersion() {
+        StoredObject version = nullVersion.orElseThrow();
+        nullVersion = Optional.empty();
         return visit(version);
     }
 

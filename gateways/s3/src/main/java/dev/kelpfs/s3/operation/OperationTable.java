@@ -110,12 +110,12 @@ public final class OperationTable {
         String target = address.hasKey() ? OBJECT : address.hasBucket() ? BUCKET : SERVICE;
         Set<String> subresources = Set.of();
         for (String name : parameters.names()) {
-            if (!Subresources.isOne(name, request, parameters)) continue;
+            if (!Subresources.isSubresource(name, request, parameters)) continue;
             if (subresources.isEmpty()) subresources = new TreeSet<>();
             subresources.add(name.toLowerCase(Locale.ROOT));
         }
         S3Operation operation = OPERATIONS.get(request.method().name() + " " + target + " " + String.join(" ", subresources));
-        if (operation != null) return detailed(operation, request, parameters);
+        if (operation != null) return refine(operation, request, parameters);
         if (subresources.isEmpty()) throw S3Error.METHOD_NOT_ALLOWED.failure();
         throw S3Error.NOT_IMPLEMENTED.failure(
                 request.method() + " on " + String.join(" and ", subresources) + " is not supported yet; nothing was changed");
@@ -127,12 +127,12 @@ public final class OperationTable {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception if a parameter has no effect on a write that creates an object
      */
-    private static void requireUseful(S3Operation operation, QueryParameters parameters) {
-        boolean makesObject = switch (operation) {
+    private static void rejectIgnoredParameters(S3Operation operation, QueryParameters parameters) {
+        boolean createsObject = switch (operation) {
             case PUT_OBJECT, CREATE_MULTIPART_UPLOAD, UPLOAD_PART, COMPLETE_MULTIPART_UPLOAD, POST_OBJECT -> true;
             default -> false;
         };
-        if (!makesObject) return;
+        if (!createsObject) return;
         if (operation != S3Operation.UPLOAD_PART && !parameters.text("partNumber").isEmpty()) {
             throw S3Error.INVALID_ARGUMENT.failure("partNumber requires the uploadId of a multipart upload; nothing was stored");
         }
@@ -155,11 +155,11 @@ public final class OperationTable {
         return S3Operation.LISTEN_BUCKET_NOTIFICATION;
     }
 
-    private static S3Operation detailed(S3Operation operation, Request request, QueryParameters parameters) {
+    private static S3Operation refine(S3Operation operation, Request request, QueryParameters parameters) {
         boolean copies = request.headers().contains("x-amz-copy-source");
         boolean isForm = request.header("content-type").orElse("").toLowerCase(Locale.ROOT).startsWith("multipart/form-data");
         if (operation == S3Operation.POST_OBJECT && !isForm) throw S3Error.METHOD_NOT_ALLOWED.failure();
-        requireUseful(operation, parameters);
+        rejectIgnoredParameters(operation, parameters);
         return switch (operation) {
             case LIST_BUCKETS -> parameters.has("events") ? listening(operation, request, parameters) : operation;
             case LIST_OBJECTS -> parameters.has("events") ? listening(operation, request, parameters)

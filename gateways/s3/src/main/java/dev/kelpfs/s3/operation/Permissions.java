@@ -14,10 +14,10 @@ public interface Permissions {
     /**
      * Canned ACLs that grant access only to the object and bucket owners. Cross-account uploads often need the second.
      */
-    Set<String> OF_OWNERS = Set.of("private", "bucket-owner-full-control");
+    Set<String> OWNER_ONLY_ACLS = Set.of("private", "bucket-owner-full-control");
 
     /** The default object ownership of a bucket. */
-    String USUAL_OWNERSHIP = "ObjectWriter";
+    String DEFAULT_OWNERSHIP = "ObjectWriter";
 
     /**
      * Returns whether an operation is allowed.
@@ -32,7 +32,7 @@ public interface Permissions {
      * @param full the complete explanation, for operators
      * @param forCaller the explanation without details that the caller must not see
      */
-    record Reasons(String whole, String forCaller) {
+    record Reasons(String full, String forCaller) {
         static final Reasons UNKNOWN = new Reasons("", "");
     }
 
@@ -58,12 +58,12 @@ public interface Permissions {
                 if (headers.contains("x-amz-object-lock-mode")) needed.add(S3Operation.PUT_OBJECT_RETENTION);
                 if (headers.contains("x-amz-object-lock-legal-hold")) needed.add(S3Operation.PUT_OBJECT_LEGAL_HOLD);
                 if (headers.contains("x-amz-tagging")) needed.add(S3Operation.UPLOAD_TAGS);
-                if (grants(headers, OF_OWNERS)) needed.add(S3Operation.UPLOAD_ACL);
+                if (grants(headers, OWNER_ONLY_ACLS)) needed.add(S3Operation.UPLOAD_ACL);
             }
             case CREATE_BUCKET -> {
                 if (headers.contains("x-amz-bucket-object-lock-enabled")) needed.add(S3Operation.SET_UP_OBJECT_LOCK);
                 // The default value needs no permission, since new buckets get it anyway.
-                if (!headers.get("x-amz-object-ownership", USUAL_OWNERSHIP).equals(USUAL_OWNERSHIP)) {
+                if (!headers.get("x-amz-object-ownership", DEFAULT_OWNERSHIP).equals(DEFAULT_OWNERSHIP)) {
                     needed.add(S3Operation.SET_UP_OWNERSHIP);
                 }
                 if (grants(headers, Set.of("private"))) needed.add(S3Operation.SET_UP_ACL);

@@ -37,8 +37,8 @@ public final class RequestDocument {
         if (bytes == null) {
             // In a completion request, the checksum header applies to the object, not the body.
             boolean isCompletion = operation == S3Operation.COMPLETE_MULTIPART_UPLOAD;
-            int mostBytes = isCompletion || operation == S3Operation.DELETE_OBJECTS ? MAX_LIST_BYTES : MAX_BYTES;
-            bytes = UploadBody.document(request, payload, mostBytes, !isCompletion);
+            int maxBytes = isCompletion || operation == S3Operation.DELETE_OBJECTS ? MAX_LIST_BYTES : MAX_BYTES;
+            bytes = UploadBody.document(request, payload, maxBytes, !isCompletion);
         }
         return bytes;
     }

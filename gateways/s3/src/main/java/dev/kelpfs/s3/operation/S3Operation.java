@@ -109,10 +109,10 @@ public enum S3Operation {
     /** Permission to delete a version, or shorten its retention, before its governance-mode retention ends. */
     BYPASS_GOVERNANCE_RETENTION(ActionKind.BYPASS_GOVERNANCE, "BypassGovernanceRetention");
 
-    private static final Map<S3Operation, S3Operation> OF_VERSIONS = Arrays.stream(values())
+    private static final Map<S3Operation, S3Operation> VERSION_PERMISSIONS = Arrays.stream(values())
             .filter(each -> each.ofLatest != null).collect(Collectors.toUnmodifiableMap(each -> each.ofLatest, each -> each));
 
-    private static final Set<S3Operation> ONLY_PERMISSIONS = Set.of(
+    private static final Set<S3Operation> PERMISSION_ONLY = Set.of(
             UPLOAD_ACL, UPLOAD_TAGS, SET_UP_ACL, SET_UP_OBJECT_LOCK, SET_UP_OWNERSHIP, BYPASS_GOVERNANCE_RETENTION);
 
     private final ActionKind action;
@@ -146,7 +146,7 @@ public enum S3Operation {
 
     /** Returns whether this is a request operation rather than only a permission. */
     public boolean isRequest() {
-        return ofLatest == null && !ONLY_PERMISSIONS.contains(this);
+        return ofLatest == null && !PERMISSION_ONLY.contains(this);
     }
 
     /** Returns the operation that this version permission belongs to, or this for all other constants. */
@@ -160,7 +160,7 @@ public enum S3Operation {
      * @param version the version ID; empty for the latest
      */
     public S3Operation ofVersion(String version) {
-        return version.isEmpty() ? this : OF_VERSIONS.getOrDefault(this, this);
+        return version.isEmpty() ? this : VERSION_PERMISSIONS.getOrDefault(this, this);
     }
 
     /** Returns the required identity action. */

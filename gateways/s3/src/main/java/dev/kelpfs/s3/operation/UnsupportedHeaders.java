@@ -19,7 +19,7 @@ public final class UnsupportedHeaders {
      * Copy headers; without a source, they would store an empty object. They are allowed when initiating a multipart
      * upload, which is how s3cmd copies large objects.
      */
-    private static final List<String> OF_COPIES = List.of("x-amz-copy-", "x-amz-metadata-directive", "x-amz-tagging-directive");
+    private static final List<String> COPY_HEADERS = List.of("x-amz-copy-", "x-amz-metadata-directive", "x-amz-tagging-directive");
 
     private UnsupportedHeaders() {}
 
@@ -28,17 +28,17 @@ public final class UnsupportedHeaders {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception NotImplemented, or InvalidArgument for copy headers without a source
      */
-    public static void refuse(Request request) {
+    public static void reject(Request request) {
         if (request.isRead()) return;
-        boolean storesNothing = request.method().equals(HttpMethod.PUT) && request.contentLength() == 0;
-        if (storesNothing && !request.headers().contains(COPY)) {
+        boolean isEmptyPut = request.method().equals(HttpMethod.PUT) && request.contentLength() == 0;
+        if (isEmptyPut && !request.headers().contains(COPY)) {
             for (String name : request.headers().names()) {
-                if (OF_COPIES.stream().noneMatch(name.toLowerCase(Locale.ROOT)::startsWith)) continue;
+                if (COPY_HEADERS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::startsWith)) continue;
                 throw S3Error.INVALID_ARGUMENT.failure(name + " is only valid in a copy, which requires " + COPY + "; nothing was stored");
             }
         }
         for (String name : HEADERS) {
-            if (!request.headers().contains(name) || (name.equals(RANGE) && losesNothing(request))) continue;
+            if (!request.headers().contains(name) || (name.equals(RANGE) && isRangeRedundant(request))) continue;
             throw S3Error.NOT_IMPLEMENTED.failure("the " + name + " header is not supported yet; nothing was changed");
         }
     }
@@ -47,7 +47,7 @@ public final class UnsupportedHeaders {
      * Returns whether {@code Content-Range} can safely be ignored. Browser uploaders send it even for a numbered part
      * or a whole object.
      */
-    private static boolean losesNothing(Request request) {
+    private static boolean isRangeRedundant(Request request) {
         long bytes = request.contentLength();
         String whole = "bytes 0-" + (bytes - 1) + "/" + bytes;
         return request.rawQuery().contains("uploadId=") || request.header(RANGE).filter(whole::equals).isPresent();

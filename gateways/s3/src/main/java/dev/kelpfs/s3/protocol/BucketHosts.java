@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 public record BucketHosts(List<String> domains) {
     public static final BucketHosts NONE = new BucketHosts(List.of());
 
-    private static final char UNKNOWN = '\ufffd';
-    private static final Pattern ENCODED_UNKNOWN = Pattern.compile("%EF%BF%BD", Pattern.CASE_INSENSITIVE);
+    private static final char REPLACEMENT_CHAR = '\ufffd';
+    private static final Pattern ENCODED_REPLACEMENT_CHAR = Pattern.compile("%EF%BF%BD", Pattern.CASE_INSENSITIVE);
 
     public BucketHosts {
         domains = domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList();
@@ -41,7 +41,7 @@ public record BucketHosts(List<String> domains) {
      * @throws S3Exception if the key is invalid
      */
     public ObjectAddress target(Request request) {
-        requireText(request);
+        requireUtf8(request);
         if (domains.isEmpty()) return ObjectAddress.of(request.path());
         Optional<String> bucket = bucket(request);
         if (bucket.isEmpty()) return ObjectAddress.of(request.path());
@@ -52,10 +52,10 @@ public record BucketHosts(List<String> domains) {
      * Rejects paths that are not valid UTF-8. All invalid bytes decode to the same character, so distinct keys would
      * collide.
      */
-    private static void requireText(Request request) {
-        if (request.path().indexOf(UNKNOWN) < 0) return;
-        long sent = ENCODED_UNKNOWN.matcher(request.rawPath()).results().count();
-        if (request.path().chars().filter(each -> each == UNKNOWN).count() != sent) throw S3Error.INVALID_URI.failure();
+    private static void requireUtf8(Request request) {
+        if (request.path().indexOf(REPLACEMENT_CHAR) < 0) return;
+        long sent = ENCODED_REPLACEMENT_CHAR.matcher(request.rawPath()).results().count();
+        if (request.path().chars().filter(each -> each == REPLACEMENT_CHAR).count() != sent) throw S3Error.INVALID_URI.failure();
     }
 
     /** Returns the bucket in a host name, or empty for a base domain itself and for unrelated hosts. */

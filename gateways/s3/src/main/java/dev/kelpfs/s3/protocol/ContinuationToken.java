@@ -25,7 +25,7 @@ public final class ContinuationToken {
     public static String lastName(String token) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(token))).toString();
-        } catch (IllegalArgumentException | CharacterCodingException otherText) {
+        } catch (IllegalArgumentException | CharacterCodingException malformed) {
             throw S3Error.INVALID_ARGUMENT.failure("The continuation token provided is incorrect");
         }
     }

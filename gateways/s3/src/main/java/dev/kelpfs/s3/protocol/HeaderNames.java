@@ -14,9 +14,9 @@ public final class HeaderNames {
      *
      * @param prefix the prefix, matched case-insensitively
      */
-    public static boolean anyStartsWith(HttpHeaders headers, String start) {
+    public static boolean anyStartsWith(HttpHeaders headers, String prefix) {
         for (Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence(); all.hasNext(); ) {
-            if (AsciiString.regionMatches(all.next().getKey(), true, 0, start, 0, start.length())) return true;
+            if (AsciiString.regionMatches(all.next().getKey(), true, 0, prefix, 0, prefix.length())) return true;
         }
         return false;
     }

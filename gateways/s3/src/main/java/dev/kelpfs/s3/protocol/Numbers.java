@@ -27,14 +27,14 @@ public final class Numbers {
      *
      * @throws S3Exception InvalidArgument if it is below the bound or not a number
      */
-    public static long atLeast(long least, String name, String text) {
+    public static long atLeast(long min, String name, String text) {
         try {
             long number = Long.parseLong(text);
-            if (number >= least) return number;
+            if (number >= min) return number;
         } catch (NumberFormatException noNumber) {
             // Rejected below.
         }
-        throw S3Error.INVALID_ARGUMENT.failure("Argument " + name + " must be an integer of at least " + least + ", got " + text)
+        throw S3Error.INVALID_ARGUMENT.failure("Argument " + name + " must be an integer of at least " + min + ", got " + text)
                 .with("ArgumentName", name).with("ArgumentValue", text);
     }
 }

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 public record ObjectAddress(String bucket, String key) {
     private static final int MAX_KEY_BYTES = 1024;
     private static final int MAX_NAME_BYTES = 255;
-    private static final int MOST_BYTES_PER_CHAR = 3;
+    private static final int MAX_BYTES_PER_CHAR = 3;
 
     /**
      * Parses {@code /bucket/key}.
@@ -41,16 +41,16 @@ public record ObjectAddress(String bucket, String key) {
             }
             key = clean.toString();
         }
-        if (key.length() > MAX_KEY_BYTES / MOST_BYTES_PER_CHAR) {
+        if (key.length() > MAX_KEY_BYTES / MAX_BYTES_PER_CHAR) {
             int bytes = key.getBytes(StandardCharsets.UTF_8).length;
             if (bytes > MAX_KEY_BYTES) throw S3Error.KEY_TOO_LONG.failure().with("Size", bytes).with("MaxSizeAllowed", MAX_KEY_BYTES);
         }
-        if (key.indexOf('\0') >= 0) throw impossible(key);
+        if (key.indexOf('\0') >= 0) throw invalidKey(key);
         for (int from = 0; from < key.length(); ) {
             int slash = key.indexOf('/', from);
             int to = slash < 0 ? key.length() : slash;
-            if (key.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && key.charAt(from + 1) == '.'))) throw impossible(key);
-            boolean mayBeLong = to - from > MAX_NAME_BYTES / MOST_BYTES_PER_CHAR;
+            if (key.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && key.charAt(from + 1) == '.'))) throw invalidKey(key);
+            boolean mayBeLong = to - from > MAX_NAME_BYTES / MAX_BYTES_PER_CHAR;
             if (mayBeLong && key.substring(from, to).getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
                 throw S3Error.KEY_TOO_LONG.failure("each slash-separated segment of a key is limited to " + MAX_NAME_BYTES + " bytes");
             }
@@ -59,7 +59,7 @@ public record ObjectAddress(String bucket, String key) {
         return key;
     }
 
-    private static S3Exception impossible(String key) {
+    private static S3Exception invalidKey(String key) {
         return S3Error.INVALID_REQUEST.failure("a key must not contain a NUL character or a . or .. segment: " + key);
     }
 

@@ -15,12 +15,12 @@ import java.util.Set;
 public final class QueryParameters {
     private static final QueryParameters NONE = new QueryParameters(Map.of());
     /** Up to this many names, pairwise comparison is faster than building a set. */
-    private static final int FEW = 12;
+    private static final int PAIRWISE_LIMIT = 12;
     /**
      * The one parameter that may repeat: the events that a client listens to. All of its values take effect, and
      * policies cannot reference them.
      */
-    private static final String LIST = "events";
+    private static final String REPEATABLE = "events";
 
     private final Map<String, List<String>> values;
 
@@ -65,13 +65,13 @@ public final class QueryParameters {
      *
      * @throws S3Exception InvalidArgument
      */
-    public void requireOnce() {
-        if (values.size() <= FEW && !mayRepeat()) return;
+    public void requireNoDuplicates() {
+        if (values.size() <= PAIRWISE_LIMIT && !mayRepeat()) return;
         Set<String> seen = new HashSet<>();
         values.forEach((name, given) -> {
             // Signature parameters and header parameters differ only in case.
             boolean isFirst = seen.add(name.startsWith("x-amz-") ? name : name.toLowerCase(Locale.ROOT));
-            if (isFirst && (given.size() == 1 || name.equals(LIST))) return;
+            if (isFirst && (given.size() == 1 || name.equals(REPEATABLE))) return;
             throw S3Error.INVALID_ARGUMENT.failure("duplicate parameter " + name)
                     .with("ArgumentName", name).with("ArgumentValue", String.join(", ", given));
         });

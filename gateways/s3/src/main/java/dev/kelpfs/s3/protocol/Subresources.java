@@ -11,12 +11,12 @@ import java.util.Set;
  */
 public final class Subresources {
     /** Ordinary parameters, in lower case; all others are subresources. */
-    private static final Set<String> DETAILS = Set.of(
+    private static final Set<String> ORDINARY_PARAMETERS = Set.of(
             "versionid", "partnumber", "x-id", "prefix", "suffix", "delimiter", "marker", "max-keys", "encoding-type", "list-type",
             "continuation-token", "start-after", "fetch-owner", "expected-bucket-owner", "allow-unordered", "key-marker",
             "upload-id-marker", "version-id-marker", "max-uploads", "max-parts", "part-number-marker", "max-buckets", "bucket-region",
             "awsaccesskeyid", "signature", "expires");
-    private static final List<String> DETAIL_STARTS = List.of("x-amz-", "response-");
+    private static final List<String> ORDINARY_PREFIXES = List.of("x-amz-", "response-");
     /** Lowercase upload headers that a presigned URL can carry in its query, in addition to {@code x-amz-} headers. */
     private static final Set<String> HEADERS = Set.of(
             "cache-control", "content-disposition", "content-encoding", "content-language", "content-md5", "content-type");
@@ -24,11 +24,11 @@ public final class Subresources {
     private Subresources() {}
 
     /** Returns whether a request parameter selects an operation, whether or not that operation exists. */
-    public static boolean isOne(String name, Request request, QueryParameters parameters) {
+    public static boolean isSubresource(String name, Request request, QueryParameters parameters) {
         // Fast path: every presigned URL has six of these.
         if (name.startsWith("X-Amz-")) return false;
         String lower = name.toLowerCase(Locale.ROOT);
-        if (DETAILS.contains(lower) || DETAIL_STARTS.stream().anyMatch(lower::startsWith)) return false;
+        if (ORDINARY_PARAMETERS.contains(lower) || ORDINARY_PREFIXES.stream().anyMatch(lower::startsWith)) return false;
         // Reads may carry unknown parameters that have a value, because subresources have none.
         boolean isHarmless = request.isRead() && !parameters.text(name).isEmpty() && !lower.equals("uploadid");
         return !isHarmless && !isHeader(name, parameters);

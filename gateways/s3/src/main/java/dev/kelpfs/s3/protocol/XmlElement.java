@@ -16,12 +16,12 @@ import javax.xml.stream.XMLStreamReader;
  * Documents with a DTD or custom entities are rejected.
  */
 public final class XmlElement {
-    private static final int DEEPEST = 16;
+    private static final int MAX_DEPTH = 16;
     /**
      * Enough for 10,000 fully described parts. Bounded because an element takes far more memory than its few input
      * bytes.
      */
-    private static final int MOST_ELEMENTS = 100_000;
+    private static final int MAX_ELEMENTS = 100_000;
     private static final String SCHEMA_INSTANCE = "http://www.w3.org/2001/XMLSchema-instance";
     private static final XMLInputFactory FACTORY = factory();
 
@@ -58,7 +58,7 @@ public final class XmlElement {
             if (!found.name.equals(root)) throw S3Error.MALFORMED_XML.failure("expected element " + root + ", got " + found.name);
             KnownElements.require(found);
             return found;
-        } catch (XMLStreamException wrong) {
+        } catch (XMLStreamException malformed) {
             throw S3Error.MALFORMED_XML.failure();
         }
     }
@@ -75,7 +75,7 @@ public final class XmlElement {
                     if (open.isEmpty()) root = element;
                     else open.peek().children.add(element);
                     open.push(element);
-                    if (open.size() > DEEPEST || ++count > MOST_ELEMENTS) throw S3Error.MALFORMED_XML.failure();
+                    if (open.size() > MAX_DEPTH || ++count > MAX_ELEMENTS) throw S3Error.MALFORMED_XML.failure();
                 }
                 case XMLStreamConstants.END_ELEMENT -> open.pop();
                 case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> {
@@ -112,17 +112,17 @@ public final class XmlElement {
         return List.copyOf(children);
     }
 
-    public List<XmlElement> children(String wanted) {
-        return children.stream().filter(child -> child.name.equals(wanted)).toList();
+    public List<XmlElement> children(String childName) {
+        return children.stream().filter(child -> child.name.equals(childName)).toList();
     }
 
     /** Returns the first child with the given name. */
-    public Optional<XmlElement> child(String wanted) {
-        return children.stream().filter(child -> child.name.equals(wanted)).findFirst();
+    public Optional<XmlElement> child(String childName) {
+        return children.stream().filter(child -> child.name.equals(childName)).findFirst();
     }
 
     /** Returns the text of the first child with the given name, or an empty string if there is none. */
-    public String text(String wanted) {
-        return child(wanted).map(XmlElement::text).orElse("");
+    public String text(String childName) {
+        return child(childName).map(XmlElement::text).orElse("");
     }
 }

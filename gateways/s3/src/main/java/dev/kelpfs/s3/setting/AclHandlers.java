@@ -19,47 +19,47 @@ import java.util.Optional;
 public final class AclHandlers {
     private final BucketSettings settings;
     private final ObjectTree objects;
-    private final AclRequests lists;
+    private final AclRequests acls;
 
-    public AclHandlers(BucketSettings settings, ObjectTree objects, AclRequests lists) {
+    public AclHandlers(BucketSettings settings, ObjectTree objects, AclRequests acls) {
         this.settings = settings;
         this.objects = objects;
-        this.lists = lists;
+        this.acls = acls;
     }
 
-    public Response ofBucket(S3Call call) throws IOException {
-        return XmlResponses.of(lists.document(shown(call.bucket(), settings.bucket(call.bucket()))));
+    public Response getBucketAcl(S3Call call) throws IOException {
+        return XmlResponses.of(acls.document(shown(call.bucket(), settings.bucket(call.bucket()))));
     }
 
-    public Response ofObject(S3Call call) throws IOException {
+    public Response getObjectAcl(S3Call call) throws IOException {
         StoredObject object = objects.require(call.address(), call.version());
-        return object.describeVersion(XmlResponses.of(lists.document(shown(call.bucket(), object.entry()))));
+        return object.describeVersion(XmlResponses.of(acls.document(shown(call.bucket(), object.entry()))));
     }
 
     private AccessControlList shown(String bucket, Entry entry) throws IOException {
         return ObjectAttributes.rules(settings.bucket(bucket)).shown(ObjectAttributes.acl(entry));
     }
 
-    public Response putOfBucket(S3Call call) throws IOException {
+    public Response putBucketAcl(S3Call call) throws IOException {
         AclRules rules = ObjectAttributes.rules(settings.bucket(call.bucket()));
-        ByteString wanted = wanted(call, rules.bucketOwner(), rules).toAttribute();
-        settings.change(call.bucket(), entry -> entry.putExtended(AccessControlList.ATTRIBUTE, wanted));
+        ByteString requested = requested(call, rules.bucketOwner(), rules).toAttribute();
+        settings.change(call.bucket(), entry -> entry.putExtended(AccessControlList.ATTRIBUTE, requested));
         return Response.of(200);
     }
 
-    public Response putOfObject(S3Call call) throws IOException {
+    public Response putObjectAcl(S3Call call) throws IOException {
         AclRules rules = ObjectAttributes.rules(settings.bucket(call.bucket()));
         Entry object = objects.require(call.address(), call.version()).entry();
-        ByteString wanted = wanted(call, ObjectAttributes.owner(object), rules).toAttribute();
+        ByteString requested = requested(call, ObjectAttributes.owner(object), rules).toAttribute();
         return objects.edit(call.address(), call.version(),
-                current -> current.toBuilder().putExtended(AccessControlList.ATTRIBUTE, wanted).build()).describeVersion(Response.of(200));
+                current -> current.toBuilder().putExtended(AccessControlList.ATTRIBUTE, requested).build()).describeVersion(Response.of(200));
     }
 
-    private AccessControlList wanted(S3Call call, String owner, AclRules rules) throws IOException {
-        Optional<AccessControlList> inHeaders = lists.ofHeaders(call.request().headers(), owner, rules.bucketOwner());
+    private AccessControlList requested(S3Call call, String owner, AclRules rules) throws IOException {
+        Optional<AccessControlList> inHeaders = acls.ofHeaders(call.request().headers(), owner, rules.bucketOwner());
         if (inHeaders.isPresent() && call.request().contentLength() != 0 && call.document().length > 0) {
             throw S3Error.UNEXPECTED_CONTENT.failure("specify the ACL in either the headers or the body, not both; nothing was changed");
         }
-        return rules.require(inHeaders.isPresent() ? inHeaders.get() : lists.ofDocument(call.document(), owner));
+        return rules.require(inHeaders.isPresent() ? inHeaders.get() : acls.ofDocument(call.document(), owner));
     }
 }

@@ -47,11 +47,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Authorizer {
     private static final Logger LOG = LoggerFactory.getLogger(Authorizer.class);
-    private static final int MOST_POLICIES = 1000;
+    private static final int MAX_CACHED_POLICIES = 1000;
     private static final Set<S3Operation> LISTINGS =
             Set.of(S3Operation.LIST_OBJECTS, S3Operation.LIST_OBJECTS_V2, S3Operation.LIST_OBJECT_VERSIONS);
 
-    private static final Set<S3Operation> OF_NEW_BUCKETS = Set.of(S3Operation.CREATE_BUCKET, S3Operation.SET_UP_ACL,
+    private static final Set<S3Operation> BUCKET_CREATION_OPERATIONS = Set.of(S3Operation.CREATE_BUCKET, S3Operation.SET_UP_ACL,
             S3Operation.SET_UP_OBJECT_LOCK, S3Operation.SET_UP_OWNERSHIP);
 
     private final ObjectTree objects;
@@ -98,60 +98,60 @@ public final class Authorizer {
             boolean isAnonymous) {
         Permissions decisions = (operation, bucket, key) -> {
             Optional<Entry> entry = objects.findBucket(bucket);
-            if (entry.isEmpty() && !bucket.isEmpty() && !OF_NEW_BUCKETS.contains(operation)) throw S3Error.NO_SUCH_BUCKET.failure();
+            if (entry.isEmpty() && !bucket.isEmpty() && !BUCKET_CREATION_OPERATIONS.contains(operation)) throw S3Error.NO_SUCH_BUCKET.failure();
             if (entry.isPresent() && !isExpectedOwner(request, operation, entry.get())) return false;
-            if (operation == S3Operation.UPLOAD_ACL && isForOwner(headers, entry.orElseThrow())) return true;
-            String where = LISTINGS.contains(operation) ? parameters.text("prefix") : key;
-            if (!caller.isWithinActions(operation.action(), bucket, where)) return false;
+            if (operation == S3Operation.UPLOAD_ACL && grantsOnlyToOwner(headers, entry.orElseThrow())) return true;
+            String path = LISTINGS.contains(operation) ? parameters.text("prefix") : key;
+            if (!caller.isWithinActions(operation.action(), bucket, path)) return false;
             ByteString policy = entry.map(found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
                     .orElse(ByteString.EMPTY);
             String version = version(request, parameters, operation);
             Sent sent = new Sent(request, headers, parameters, body);
             RequestKeys keys = keys(sent, new RequestKeys.Caller(caller, isAnonymous), operation, bucket, key);
-            Decision ofBucket = Decision.NONE;
-            Decision ofCaller = Decision.NONE;
-            boolean isOfOthers = entry.isPresent() && identities.get().isForeign(caller, ObjectAttributes.owner(entry.get()));
-            boolean isForeign = isOfOthers && !isAnonymous;
+            Decision bucketResult = Decision.NONE;
+            Decision callerDecision = Decision.NONE;
+            boolean isOtherAccount = entry.isPresent() && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
+            boolean isForeign = isOtherAccount && !isAnonymous;
             boolean hasPolicies = !policy.isEmpty() || !caller.policies().isEmpty() || !caller.principal().limits().isEmpty();
-            if (!isRescue(operation, caller) && hasPolicies) {
+            if (!isAdminPolicyAccess(operation, caller) && hasPolicies) {
                 String resource = "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key);
                 // Identity policies apply to the caller regardless of its names, so only a bucket policy needs them.
                 List<String> principals = policy.isEmpty() ? List.of() : identities.get().principals(caller, isAnonymous);
-                PolicyRequest asked = new PolicyRequest(principals, operation.policyAction(), resource, keys::values);
-                boolean isOwners = isAboutPolicy(operation) && !isAnonymous && entry.isPresent()
-                        && isOwners(operation, entry.get(), key, version, caller, keys);
-                ofBucket = policy.isEmpty() || isOwners ? Decision.NONE
-                        : decide(policy, entry.orElseThrow(), caller, isAnonymous, asked);
-                ofCaller = caller.decide(asked);
-                if (ofBucket == Decision.DENY || ofCaller == Decision.DENY) return false;
-                if (!caller.isWithinLimits(asked)) {
+                PolicyRequest policyRequest = new PolicyRequest(principals, operation.policyAction(), resource, keys::values);
+                boolean isAllowedAsOwner = isPolicyOperation(operation) && !isAnonymous && entry.isPresent()
+                        && isAllowedAsOwner(operation, entry.get(), key, version, caller, keys);
+                bucketResult = policy.isEmpty() || isAllowedAsOwner ? Decision.NONE
+                        : decide(policy, entry.orElseThrow(), caller, isAnonymous, policyRequest);
+                callerDecision = caller.decide(policyRequest);
+                if (bucketResult == Decision.DENY || callerDecision == Decision.DENY) return false;
+                if (!caller.isWithinLimits(policyRequest)) {
                     // A bucket policy grant to the session itself, rather than to its role or user, is not limited by
                     // the session policy.
-                    PolicyRequest bySession = asked.by(caller.principal().ownNames());
-                    return ofBucket == Decision.ALLOW && !isForeign && !caller.principal().isUser()
+                    PolicyRequest bySession = policyRequest.withPrincipals(caller.principal().ownNames());
+                    return bucketResult == Decision.ALLOW && !isForeign && !caller.principal().isUser()
                             && decide(policy, entry.orElseThrow(), caller, isAnonymous, bySession) == Decision.ALLOW;
                 }
             }
             if (isForeign) {
-                boolean isSent = ofCaller == Decision.ALLOW || caller.isAllowed(operation.action(), bucket, where)
-                        || isWhole(bucket, caller, keys);
-                return isSent && (ofBucket == Decision.ALLOW
-                        || isOwners(operation.ofLatest(), entry.orElseThrow(), key, version, caller, keys)
+                boolean isAllowedByCaller = callerDecision == Decision.ALLOW || caller.isAllowed(operation.action(), bucket, path)
+                        || representsAccount(bucket, caller, keys);
+                return isAllowedByCaller && (bucketResult == Decision.ALLOW
+                        || isAllowedAsOwner(operation.ofLatest(), entry.orElseThrow(), key, version, caller, keys)
                         || isGranted(operation.ofLatest(), entry.get(), key, version, caller, false));
             }
             // Permissions that an operator grants to anonymous callers do not extend to the buckets of separate
             // accounts either.
-            if (ofBucket == Decision.ALLOW || (ofCaller == Decision.ALLOW && !isOfOthers)) return true;
+            if (bucketResult == Decision.ALLOW || (callerDecision == Decision.ALLOW && !isOtherAccount)) return true;
             // In a separate account, everyone except the root user has only what policies allow.
             if (caller.account().isSeparate()) return false;
-            if (!isOfOthers && caller.isAllowed(operation.action(), bucket, where)) return true;
+            if (!isOtherAccount && caller.isAllowed(operation.action(), bucket, path)) return true;
             // Any authenticated caller may list its own buckets, unless a policy denies it.
             if (operation == S3Operation.LIST_BUCKETS) return !isAnonymous;
             // A caller that may create the bucket, as checked earlier, will own it and may configure it in the same
             // request.
-            boolean isSetUp = operation != S3Operation.CREATE_BUCKET && OF_NEW_BUCKETS.contains(operation);
-            if (entry.isEmpty()) return isSetUp && !isAnonymous && isWhole(bucket, caller, keys);
-            return (!isAnonymous && isOwners(operation.ofLatest(), entry.get(), key, version, caller, keys))
+            boolean isSetUp = operation != S3Operation.CREATE_BUCKET && BUCKET_CREATION_OPERATIONS.contains(operation);
+            if (entry.isEmpty()) return isSetUp && !isAnonymous && representsAccount(bucket, caller, keys);
+            return (!isAnonymous && isAllowedAsOwner(operation.ofLatest(), entry.get(), key, version, caller, keys))
                     || isGranted(operation.ofLatest(), entry.get(), key, version, caller, isAnonymous);
         };
         return new Permissions() {
@@ -164,15 +164,15 @@ public final class Authorizer {
             public Reasons explain(S3Operation operation, String bucket, String key) throws IOException {
                 RequestKeys keys = keys(new Sent(request, headers, parameters, body), new RequestKeys.Caller(caller, isAnonymous),
                         operation, bucket, key);
-                PolicyRequest asked = new PolicyRequest(identities.get().principals(caller, isAnonymous), operation.policyAction(),
+                PolicyRequest policyRequest = new PolicyRequest(identities.get().principals(caller, isAnonymous), operation.policyAction(),
                         "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key), keys::values);
                 Optional<Entry> entry = objects.findBucket(bucket);
                 boolean isForeign = !isAnonymous && entry.isPresent()
-                        && identities.get().isForeign(caller, ObjectAttributes.owner(entry.get()));
+                        && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
                 Optional<Policy> policy = entry.map(found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
                         .filter(text -> !text.isEmpty()).map(text -> policies.get(text));
-                boolean knowsPolicy = policy.isPresent() && decisions.allow(S3Operation.GET_BUCKET_POLICY, bucket, "");
-                return RefusalReasons.of(caller, asked, policy, knowsPolicy, isForeign);
+                boolean canReadPolicy = policy.isPresent() && decisions.allow(S3Operation.GET_BUCKET_POLICY, bucket, "");
+                return DenialReasons.of(caller, policyRequest, policy, canReadPolicy, isForeign);
             }
         };
     }
@@ -199,33 +199,33 @@ public final class Authorizer {
      *
      * @param keys the request's condition keys, because a policy may allow bucket creation conditionally
      */
-    private boolean isOwners(
+    private boolean isAllowedAsOwner(
             S3Operation operation, Entry bucket, String key, String version, Identity caller, RequestKeys keys) throws IOException {
-        if (!isWhole(bucket.getName(), caller, keys)) return false;
+        if (!representsAccount(bucket.getName(), caller, keys)) return false;
         String account = caller.account().id();
         boolean ownsBucket = account.equals(ObjectAttributes.owner(bucket));
-        boolean isOfObject = switch (operation) {
+        boolean isObjectOperation = switch (operation) {
             case GET_OBJECT, GET_OBJECT_ATTRIBUTES, GET_OBJECT_ACL, PUT_OBJECT_ACL -> true;
             default -> false;
         };
-        if (!isOfObject || ObjectAttributes.rules(bucket).ownership() == ObjectOwnership.BUCKET_OWNER_ENFORCED) return ownsBucket;
+        if (!isObjectOperation || ObjectAttributes.rules(bucket).ownership() == ObjectOwnership.BUCKET_OWNER_ENFORCED) return ownsBucket;
         return objects.find(new ObjectAddress(bucket.getName(), key), version).map(StoredObject::owner).filter(owner -> !owner.isEmpty())
                 .map(account::equals).orElse(ownsBucket);
     }
 
-    private boolean isWhole(String bucket, Identity caller, RequestKeys keys) {
-        boolean hasNoRights = caller.grants().isEmpty() && caller.policies().isEmpty();
+    private boolean representsAccount(String bucket, Identity caller, RequestKeys keys) {
+        boolean hasNoPermissions = caller.grants().isEmpty() && caller.policies().isEmpty();
         PolicyRequest creation = new PolicyRequest(
                 identities.get().principals(caller, false), S3Operation.CREATE_BUCKET.policyAction(),
                 "arn:aws:s3:::" + bucket, keys::values);
-        return identities.get().isWholeAccount(caller) && (hasNoRights || caller.decide(creation) == Decision.ALLOW);
+        return identities.get().isWholeAccount(caller) && (hasNoPermissions || caller.decide(creation) == Decision.ALLOW);
     }
 
     /**
      * Returns whether an upload grants access only to the bucket owner, as buckets often require of cross-account
      * uploads.
      */
-    private static boolean isForOwner(HttpHeaders headers, Entry bucket) {
+    private static boolean grantsOnlyToOwner(HttpHeaders headers, Entry bucket) {
         String owner = "id=" + ObjectAttributes.owner(bucket);
         return !headers.contains("x-amz-acl") && headers.entries().stream()
                 .filter(header -> header.getKey().regionMatches(true, 0, "x-amz-grant-", 0, "x-amz-grant-".length()))
@@ -236,11 +236,11 @@ public final class Authorizer {
      * Returns whether an administrator is managing a bucket policy. Administrators and the owner can always do so;
      * otherwise a deny-all policy could never be removed.
      */
-    private static boolean isRescue(S3Operation operation, Identity caller) {
-        return caller.isAdministrator() && isAboutPolicy(operation);
+    private static boolean isAdminPolicyAccess(S3Operation operation, Identity caller) {
+        return caller.isAdministrator() && isPolicyOperation(operation);
     }
 
-    private static boolean isAboutPolicy(S3Operation operation) {
+    private static boolean isPolicyOperation(S3Operation operation) {
         return switch (operation) {
             case GET_BUCKET_POLICY, PUT_BUCKET_POLICY, DELETE_BUCKET_POLICY -> true;
             default -> false;
@@ -267,7 +267,7 @@ public final class Authorizer {
     }
 
     private Decision decide(ByteString text, Entry bucket, Identity caller, boolean isAnonymous, PolicyRequest request) {
-        if (policies.size() >= MOST_POLICIES) policies.clear();
+        if (policies.size() >= MAX_CACHED_POLICIES) policies.clear();
         Policy policy = policies.computeIfAbsent(text, unknown -> Policy.stored(unknown.toStringUtf8(),
                 problem -> LOG.error("cannot parse the policy of bucket {}: {}", bucket.getName(), problem)));
         Decision decision = policy.decide(request);
@@ -285,7 +285,7 @@ public final class Authorizer {
 
     private boolean isGranted(
             S3Operation operation, Entry bucket, String key, String version, Identity caller, boolean isAnonymous) throws IOException {
-        Optional<AclPermission> ofBucket = switch (operation) {
+        Optional<AclPermission> bucketResult = switch (operation) {
             case LIST_OBJECTS, LIST_OBJECTS_V2, LIST_OBJECT_VERSIONS, HEAD_BUCKET, LIST_MULTIPART_UPLOADS ->
                     Optional.of(AclPermission.READ);
             case PUT_OBJECT, POST_OBJECT, COPY_OBJECT, DELETE_OBJECT, CREATE_MULTIPART_UPLOAD, UPLOAD_PART, UPLOAD_PART_COPY,
@@ -296,20 +296,20 @@ public final class Authorizer {
             default -> Optional.empty();
         };
         AclRules rules = ObjectAttributes.rules(bucket);
-        if (ofBucket.isPresent()) {
-            return rules.effective(ObjectAttributes.acl(bucket)).allows(ofBucket.get(), caller.account(), isAnonymous);
+        if (bucketResult.isPresent()) {
+            return rules.effective(ObjectAttributes.acl(bucket)).allows(bucketResult.get(), caller.account(), isAnonymous);
         }
-        Optional<AclPermission> ofObject = switch (operation) {
+        Optional<AclPermission> objectPermission = switch (operation) {
             case GET_OBJECT -> Optional.of(AclPermission.READ);
             case GET_OBJECT_ACL -> Optional.of(AclPermission.READ_ACP);
             case PUT_OBJECT_ACL -> Optional.of(AclPermission.WRITE_ACP);
             default -> Optional.empty();
         };
-        if (ofObject.isEmpty()) return false;
+        if (objectPermission.isEmpty()) return false;
         Optional<StoredObject> object = objects.find(new ObjectAddress(bucket.getName(), key), version);
         // A caller that may list the bucket may also learn that an object does not exist.
         if (object.isEmpty()) return isGranted(S3Operation.LIST_OBJECTS, bucket, "", "", caller, isAnonymous);
-        return rules.effective(ObjectAttributes.acl(object.get().entry())).allows(ofObject.get(), caller.account(), isAnonymous);
+        return rules.effective(ObjectAttributes.acl(object.get().entry())).allows(objectPermission.get(), caller.account(), isAnonymous);
     }
 
     /** Supplies the tags of the target object, or those in the request. */

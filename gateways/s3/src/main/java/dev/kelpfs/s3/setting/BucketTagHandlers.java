@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Handlers for bucket tagging. Thread-safe. */
 public final class BucketTagHandlers {
-    private static final int MOST_TAGS = 50;
+    private static final int MAX_TAGS = 50;
 
     private final BucketSettings settings;
 
@@ -26,7 +26,7 @@ public final class BucketTagHandlers {
     }
 
     public Response put(S3Call call) throws IOException {
-        Map<String, String> tags = TagSet.parse(call.document(), MOST_TAGS);
+        Map<String, String> tags = TagSet.parse(call.document(), MAX_TAGS);
         settings.changeMetadata(call.bucket(), metadata -> metadata.clearTags().putAllTags(tags));
         return Response.of(204);
     }

@@ -21,7 +21,7 @@ public final class CorsHandlers {
 
     private final BucketSettings settings;
     /** The rules for buckets that have none. */
-    private final CORSConfiguration byDefault;
+    private final CORSConfiguration defaultRules;
 
     /**
      * Creates the handlers.
@@ -30,7 +30,7 @@ public final class CorsHandlers {
      */
     public CorsHandlers(BucketSettings settings, List<String> allowedOrigins) {
         this.settings = settings;
-        this.byDefault = allowedOrigins.isEmpty() ? CORSConfiguration.getDefaultInstance()
+        this.defaultRules = allowedOrigins.isEmpty() ? CORSConfiguration.getDefaultInstance()
                 : CORSConfiguration.newBuilder().addCorsRules(CORSRule.newBuilder()
                         .addAllAllowedOrigins(allowedOrigins).addAllAllowedMethods(METHODS).addAllowedHeaders("*")).build();
     }
@@ -83,18 +83,18 @@ public final class CorsHandlers {
     private CORSConfiguration rules(String bucket) throws IOException {
         try {
             BucketMetadata metadata = BucketSettings.metadata(settings.bucket(bucket));
-            return metadata.hasCors() ? metadata.getCors() : byDefault;
+            return metadata.hasCors() ? metadata.getCors() : defaultRules;
         } catch (S3Exception missing) {
-            return byDefault;
+            return defaultRules;
         }
     }
 
     private static Map<String, String> describe(CORSRule rule, String origin) {
         Map<String, String> headers = new LinkedHashMap<>();
-        boolean isForAll = rule.getAllowedOriginsList().contains("*");
-        headers.put("Access-Control-Allow-Origin", isForAll ? "*" : origin);
+        boolean allowsAnyOrigin = rule.getAllowedOriginsList().contains("*");
+        headers.put("Access-Control-Allow-Origin", allowsAnyOrigin ? "*" : origin);
         headers.put("Access-Control-Allow-Methods", String.join(", ", rule.getAllowedMethodsList()));
-        if (!isForAll) headers.put("Access-Control-Allow-Credentials", "true");
+        if (!allowsAnyOrigin) headers.put("Access-Control-Allow-Credentials", "true");
         if (rule.getExposeHeadersCount() > 0) headers.put("Access-Control-Expose-Headers", String.join(", ", rule.getExposeHeadersList()));
         headers.put("Vary", "Origin, Access-Control-Request-Headers, Access-Control-Request-Method");
         return headers;

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** A bucket's CORS rules, which define the web origins that may access it. Stateless. */
 final class CorsRules {
-    private static final int MOST_RULES = 100;
+    private static final int MAX_RULES = 100;
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD");
 
     private CorsRules() {}
@@ -26,8 +26,8 @@ final class CorsRules {
      */
     static CORSConfiguration parse(byte[] document) {
         List<XmlElement> rules = XmlElement.parse(document, "CORSConfiguration").children("CORSRule");
-        if (rules.isEmpty() || rules.size() > MOST_RULES) {
-            throw S3Error.MALFORMED_XML.failure("a CORS configuration must have 1 to " + MOST_RULES + " rules, got " + rules.size());
+        if (rules.isEmpty() || rules.size() > MAX_RULES) {
+            throw S3Error.MALFORMED_XML.failure("a CORS configuration must have 1 to " + MAX_RULES + " rules, got " + rules.size());
         }
         CORSConfiguration.Builder configuration = CORSConfiguration.newBuilder();
         for (XmlElement rule : rules) configuration.addCorsRules(rule(rule));

@@ -49,11 +49,11 @@ public final class EncryptionHandlers {
         settings.bucket(call.bucket());
         List<XmlElement> rules = XmlElement.parse(call.document(), ROOT).children("Rule");
         if (rules.size() != 1) throw S3Error.MALFORMED_XML.failure("a default encryption configuration must have exactly one Rule, got " + rules.size());
-        XmlElement wanted = rules.getFirst().child(DEFAULT).orElseThrow(S3Error.MALFORMED_XML::failure);
-        String algorithm = wanted.text("SSEAlgorithm");
+        XmlElement requested = rules.getFirst().child(DEFAULT).orElseThrow(S3Error.MALFORMED_XML::failure);
+        String algorithm = requested.text("SSEAlgorithm");
         if (algorithm.isEmpty()) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm is missing");
-        if (!Encryption.isKnown(algorithm)) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm must be AES256 or aws:kms, got " + algorithm);
-        String key = wanted.text("KMSMasterKeyID");
+        if (!Encryption.isSupported(algorithm)) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm must be AES256 or aws:kms, got " + algorithm);
+        String key = requested.text("KMSMasterKeyID");
         if (algorithm.equals("aws:kms")) {
             encryption.requireKey(key, call.bucket());
         } else if (!key.isEmpty()) {

@@ -32,23 +32,23 @@ public final class LockHandlers {
     }
 
     /** Handles GetObjectLockConfiguration. */
-    public Response ofBucket(S3Call call) throws IOException {
+    public Response getConfiguration(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(Versioning.LOCK_ATTRIBUTE)) throw S3Error.NO_OBJECT_LOCK_CONFIGURATION.failure();
         return XmlResponses.of(DefaultRetention.document(DefaultRetention.of(bucket)));
     }
 
     /** Handles PutObjectLockConfiguration. Object Lock cannot be disabled once enabled. */
-    public Response putOfBucket(S3Call call) throws IOException {
+    public Response putConfiguration(S3Call call) throws IOException {
         settings.bucket(call.bucket());
-        Optional<DefaultRetention> wanted = DefaultRetention.parse(call.document());
+        Optional<DefaultRetention> requested = DefaultRetention.parse(call.document());
         settings.change(call.bucket(), entry -> {
             if (Versioning.of(entry.build()) != Versioning.ENABLED) {
                 throw S3Error.INVALID_BUCKET_STATE.failure(
                         "Versioning must be 'Enabled' on the bucket to apply a Object Lock configuration");
             }
             entry.putExtended(Versioning.LOCK_ATTRIBUTE, ByteString.copyFromUtf8(Versioning.ENABLED.status()));
-            DefaultRetention.put(entry, wanted);
+            DefaultRetention.put(entry, requested);
         });
         return Response.of(200);
     }
@@ -63,12 +63,12 @@ public final class LockHandlers {
     /** Handles PutObjectRetention. */
     public Response putRetention(S3Call call) throws IOException {
         LockHeaders.requireLock(settings.bucket(call.bucket()));
-        Optional<Retention> wanted = Retention.parse(call.document(), clock.instant());
+        Optional<Retention> requested = Retention.parse(call.document(), clock.instant());
         boolean mayBypass = call.bypassesRetention(call.key());
         return objects.edit(call.address(), call.version(), entry -> {
             ObjectLock current = ObjectLock.of(entry);
-            current.retention().ifPresent(each -> each.requireChange(wanted, clock.instant(), mayBypass));
-            return new ObjectLock(wanted, current.hold()).putInto(entry);
+            current.retention().ifPresent(each -> each.requireChange(requested, clock.instant(), mayBypass));
+            return new ObjectLock(requested, current.hold()).putInto(entry);
         }).describeVersion(Response.of(200));
     }
 

@@ -19,7 +19,7 @@ public final class PolicyHandlers {
     /** The extended attribute that holds the policy exactly as the client sent it. */
     public static final String ATTRIBUTE = "s3-bucket-policy";
 
-    private static final int MOST_BYTES = 20 << 10;
+    private static final int MAX_BYTES = 20 << 10;
 
     private final BucketSettings settings;
 
@@ -44,23 +44,23 @@ public final class PolicyHandlers {
     public Response status(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         boolean isPublic = ObjectAttributes.rules(bucket).effective(ObjectAttributes.acl(bucket)).isPublic()
-                || Policy.stored(stored(call).toStringUtf8(), knownFromItsUse -> { }).isPublic();
+                || Policy.stored(stored(call).toStringUtf8(), loggedElsewhere -> { }).isPublic();
         return XmlResponses.of(XmlWriter.document("PolicyStatus").text("IsPublic", isPublic));
     }
 
     public Response put(S3Call call) throws IOException {
         PublicAccessBlock block = PublicAccessBlock.stored(settings.bucket(call.bucket()).getExtendedMap());
         byte[] document = call.document();
-        if (document.length > MOST_BYTES) throw S3Error.MALFORMED_POLICY.failure("a bucket policy is limited to " + MOST_BYTES + " bytes");
+        if (document.length > MAX_BYTES) throw S3Error.MALFORMED_POLICY.failure("a bucket policy is limited to " + MAX_BYTES + " bytes");
         try {
             Policy policy = Policy.parse(new String(document, StandardCharsets.UTF_8));
-            policy.requireAbout(PolicyActions.ALL, "arn:aws:s3:::" + call.bucket());
+            policy.requireScopedTo(PolicyActions.ALL, "arn:aws:s3:::" + call.bucket());
             policy.conditionKeys().forEach(RequestKeys::requireKnown);
             if (block.has(Part.BLOCK_PUBLIC_POLICY) && policy.isPublic()) {
                 throw S3Error.ACCESS_DENIED.failure("the bucket blocks public policies");
             }
-        } catch (IllegalArgumentException wrong) {
-            throw S3Error.MALFORMED_POLICY.failure(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw S3Error.MALFORMED_POLICY.failure(String.valueOf(invalid.getMessage()));
         }
         settings.change(call.bucket(), entry -> entry.putExtended(ATTRIBUTE, ByteString.copyFrom(document)));
         return Response.of(204);

@@ -42,7 +42,7 @@ final class RequestKeys {
             "s3:object-lock-mode", "s3:object-lock-retain-until-date", "s3:object-lock-legal-hold",
             "s3:object-lock-remaining-retention-days");
     /** Access point keys, which no request has because access points are not supported. */
-    private static final Set<String> OF_ACCESS_POINTS = Set.of(
+    private static final Set<String> ACCESS_POINT_KEYS = Set.of(
             "s3:dataaccesspointarn", "s3:dataaccesspointaccount", "s3:accesspointnetworkorigin", "s3:accessgrantsinstancearn");
 
     private final Request request;
@@ -100,8 +100,8 @@ final class RequestKeys {
      * @return the values, or an empty list if the request lacks the key
      */
     List<String> values(String key) {
-        Optional<List<String>> ofCaller = CallerKeys.of(caller.identity, caller.isAnonymous, key);
-        if (ofCaller.isPresent()) return ofCaller.get();
+        Optional<List<String>> callerValues = CallerKeys.of(caller.identity, caller.isAnonymous, key);
+        if (callerValues.isPresent()) return callerValues.get();
         return switch (key) {
             case "aws:sourceip" -> List.of(BucketHosts.client(request));
             case "aws:currenttime" -> List.of(now.toString());
@@ -117,9 +117,9 @@ final class RequestKeys {
             case "s3:authtype" -> authentication();
             case "s3:signatureversion" -> authentication().isEmpty() ? List.of() : List.of(isVersion4() ? "AWS4-HMAC-SHA256" : "AWS");
             case "s3:signatureage" -> age();
-            case "s3:object-lock-mode" -> protection(key, "retention", "Retention", "Mode");
-            case "s3:object-lock-retain-until-date" -> protection(key, "retention", "Retention", "RetainUntilDate");
-            case "s3:object-lock-legal-hold" -> protection(key, "legal-hold", "LegalHold", "Status");
+            case "s3:object-lock-mode" -> objectLockValue(key, "retention", "Retention", "Mode");
+            case "s3:object-lock-retain-until-date" -> objectLockValue(key, "retention", "Retention", "RetainUntilDate");
+            case "s3:object-lock-legal-hold" -> objectLockValue(key, "legal-hold", "LegalHold", "Status");
             case "s3:object-lock-remaining-retention-days" -> remainingDays();
             default -> named(key);
         };
@@ -132,7 +132,7 @@ final class RequestKeys {
      *     meaningless
      */
     static void requireKnown(String key) {
-        boolean isKnown = key.startsWith("aws:") || KNOWN.contains(key) || OF_ACCESS_POINTS.contains(key)
+        boolean isKnown = key.startsWith("aws:") || KNOWN.contains(key) || ACCESS_POINT_KEYS.contains(key)
                 || Stream.of("s3:x-amz-", "sts:", EXISTING_TAG, REQUEST_TAG, RESOURCE_TAG).anyMatch(key::startsWith);
         if (!isKnown) throw new IllegalArgumentException("Policy has an invalid condition key: " + key);
     }
@@ -163,7 +163,7 @@ final class RequestKeys {
      *
      * @param subresource the subresource of requests that carry the document
      */
-    private List<String> protection(String key, String subresource, String root, String element) {
+    private List<String> objectLockValue(String key, String subresource, String root, String element) {
         if (!parameters.has(subresource)) return header("x-amz-" + key.substring(3));
         try {
             String value = XmlElement.parse(body.bytes(), root).text(element);
@@ -176,11 +176,11 @@ final class RequestKeys {
     /** Returns the remaining retention in days, rounded up. */
     private List<String> remainingDays() {
         try {
-            List<String> until = protection("s3:object-lock-retain-until-date", "retention", "Retention", "RetainUntilDate");
+            List<String> until = objectLockValue("s3:object-lock-retain-until-date", "retention", "Retention", "RetainUntilDate");
             if (until.isEmpty()) return List.of();
-            Duration left = Duration.between(now, OffsetDateTime.parse(until.getFirst()));
-            return List.of(Long.toString(Math.ceilDiv(left.toMillis(), Duration.ofDays(1).toMillis())));
-        } catch (DateTimeParseException refusedLater) {
+            Duration remaining = Duration.between(now, OffsetDateTime.parse(until.getFirst()));
+            return List.of(Long.toString(Math.ceilDiv(remaining.toMillis(), Duration.ofDays(1).toMillis())));
+        } catch (DateTimeParseException rejectedLater) {
             return List.of();
         }
     }
@@ -200,8 +200,8 @@ final class RequestKeys {
         if (key.startsWith("s3:x-amz-")) return header(key.substring(3));
         if (key.startsWith(REQUEST_TAG)) return value(requestTags(), key.substring(REQUEST_TAG.length()));
         if (key.startsWith(RESOURCE_TAG)) {
-            List<String> ofObject = value(read(tags), key.substring(RESOURCE_TAG.length()));
-            return ofObject.isEmpty() ? value(read(bucketTags), key.substring(RESOURCE_TAG.length())) : ofObject;
+            List<String> objectValues = value(read(tags), key.substring(RESOURCE_TAG.length()));
+            return objectValues.isEmpty() ? value(read(bucketTags), key.substring(RESOURCE_TAG.length())) : objectValues;
         }
         if (!key.startsWith(EXISTING_TAG)) return List.of();
         return value(read(tags), key.substring(EXISTING_TAG.length()));

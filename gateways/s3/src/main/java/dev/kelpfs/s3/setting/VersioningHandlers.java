@@ -26,13 +26,13 @@ public final class VersioningHandlers {
 
     public Response put(S3Call call) throws IOException {
         settings.bucket(call.bucket());
-        XmlElement wanted = XmlElement.parse(call.document(), "VersioningConfiguration");
-        String status = wanted.text("Status");
+        XmlElement configuration = XmlElement.parse(call.document(), "VersioningConfiguration");
+        String status = configuration.text("Status");
         if (status.isEmpty()) throw S3Error.ILLEGAL_VERSIONING.failure();
         if (!status.equals(Versioning.ENABLED.status()) && !status.equals(Versioning.SUSPENDED.status())) {
             throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Suspended; versioning cannot be removed from a bucket");
         }
-        if (wanted.text("MfaDelete").equals("Enabled")) {
+        if (configuration.text("MfaDelete").equals("Enabled")) {
             throw S3Error.NOT_IMPLEMENTED.failure("MFA delete is not supported; use Object Lock instead");
         }
         settings.change(call.bucket(), entry -> {

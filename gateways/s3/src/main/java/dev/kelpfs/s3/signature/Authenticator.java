@@ -65,7 +65,7 @@ public final class Authenticator {
         }
         Optional<V4Signature> signature = V4Signature.of(request, parameters);
         if (signature.isEmpty()) {
-            Optional<Identity> sender = V2Signature.of(request, parameters).map(older -> signer(older, request, address, parameters));
+            Optional<Identity> sender = V2Signature.of(request, parameters).map(v2 -> signer(v2, request, address, parameters));
             boolean isUnknown = sender.isEmpty() && !request.header("authorization").orElse("").isBlank();
             if (isUnknown) throw S3Error.INVALID_ARGUMENT.failure("Unsupported Authorization Type");
             return new Sender(sender, payload(declared, Optional.empty()));
@@ -75,7 +75,7 @@ public final class Authenticator {
         requireTime(signed);
         KeyHolder holder = holders.find(signed.scope().accessKeyId(), sessionToken(request, parameters));
         String hash = payloadHash(request, parameters, signed);
-        byte[] key = verified(request, parameters, signed, holder, hash);
+        byte[] key = verify(request, parameters, signed, holder, hash);
         Optional<ChunkSignatures> chunks = hash.startsWith(STREAMING)
                 ? Optional.of(new ChunkSignatures(key, signed.time(), signed.scope().text(), signed.signature())) : Optional.empty();
         return new Sender(Optional.of(holder.identity()), payload(hash, chunks));
@@ -102,7 +102,7 @@ public final class Authenticator {
         String token = sessionToken(request, parameters);
         KeyHolder holder = holders.find(signed.scope().accessKeyId(), token);
         String hash = Hmac.sha256Hex(new String(body, StandardCharsets.ISO_8859_1));
-        verified(request, parameters, signed, holder, hash);
+        verify(request, parameters, signed, holder, hash);
         return new ServiceSender(signed.scope().service(), Optional.of(holder.identity()), signed.scope().accessKeyId(), token);
     }
 
@@ -121,26 +121,26 @@ public final class Authenticator {
      * @param hash the payload hash or its placeholder
      * @return the signing key
      */
-    private byte[] verified(Request request, QueryParameters parameters, V4Signature signed, KeyHolder holder, String hash) {
-        signed.requireScopeOfDay();
+    private byte[] verify(Request request, QueryParameters parameters, V4Signature signed, KeyHolder holder, String hash) {
+        signed.requireMatchingDate();
         requireSignedHeaders(request, signed);
         byte[] key = keys.of(signed.scope(), holder.key().secret());
         CanonicalRequest canonical = new CanonicalRequest(
                 request, CanonicalQuery.of(request.rawQuery(), parameters), signed.headers(), hash);
-        boolean isRight = targets.match(request, isSigned(canonical, signed, key));
-        if (!isRight && parameters.names().stream().anyMatch(name -> parameters.all(name).size() > 1)) {
+        boolean isValid = targets.match(request, isSigned(canonical, signed, key));
+        if (!isValid && parameters.names().stream().anyMatch(name -> parameters.all(name).size() > 1)) {
             CanonicalRequest inOrder = new CanonicalRequest(
                     request, CanonicalQuery.withValuesInOrder(parameters), signed.headers(), hash);
-            isRight = targets.match(request, isSigned(inOrder, signed, key));
+            isValid = targets.match(request, isSigned(inOrder, signed, key));
         }
-        if (!isRight) {
+        if (!isValid) {
             String text = canonical.text(UriEncoding.encode(request.path(), true), request.header("host").orElse(""));
             // Client developers can debug a mismatch by comparing these with their own values.
             throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure().with("AWSAccessKeyId", signed.scope().accessKeyId())
-                    .with("StringToSign", signed.textToSign(text)).with("SignatureProvided", signed.signature())
+                    .with("StringToSign", signed.stringToSign(text)).with("SignatureProvided", signed.signature())
                     .with("CanonicalRequest", text);
         }
-        holders.used(holder);
+        holders.recordUse(holder);
         return key;
     }
 
@@ -148,10 +148,10 @@ public final class Authenticator {
     private static BiPredicate<String, String> isSigned(CanonicalRequest canonical, V4Signature signed, byte[] key) {
         return (host, path) -> {
             String text = canonical.text(path, host);
-            if (Hmac.isSame(Hmac.hex(key, signed.textToSign(text)), signed.signature())) return true;
+            if (Hmac.isSame(Hmac.hex(key, signed.stringToSign(text)), signed.signature())) return true;
             // Some clients sign header text as UTF-8 but send it as Latin-1.
             String inUtf8 = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-            return !inUtf8.equals(text) && Hmac.isSame(Hmac.hex(key, signed.textToSign(inUtf8)), signed.signature());
+            return !inUtf8.equals(text) && Hmac.isSame(Hmac.hex(key, signed.stringToSign(inUtf8)), signed.signature());
         };
     }
 
@@ -174,14 +174,14 @@ public final class Authenticator {
     private Identity signer(V2Signature signed, Request request, ObjectAddress address, QueryParameters parameters) {
         Instant now = clock.instant();
         if (signed.isInUrl() && !now.isBefore(signed.time())) throw expired(signed.time(), now);
-        if (!signed.isInUrl()) requireNear(signed.time(), now);
+        if (!signed.isInUrl()) requireWithinSkew(signed.time(), now);
         KeyHolder holder = holders.find(signed.accessKeyId(), sessionToken(request, parameters));
-        if (!signed.isMadeBy(holder.key().secret(), request, address, parameters)) throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();
-        holders.used(holder);
+        if (!signed.matches(holder.key().secret(), request, address, parameters)) throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();
+        holders.recordUse(holder);
         return holder.identity();
     }
 
-    private static void requireNear(Instant signedAt, Instant now) {
+    private static void requireWithinSkew(Instant signedAt, Instant now) {
         if (Duration.between(signedAt, now).abs().compareTo(MAX_SKEW) <= 0) return;
         throw S3Error.REQUEST_TIME_TOO_SKEWED.failure("request signed at " + signedAt + " but received at " + now + "; synchronize the clocks")
                 .with("RequestTime", signedAt).with("ServerTime", now).with("MaxAllowedSkewMilliseconds", MAX_SKEW.toMillis());
@@ -195,7 +195,7 @@ public final class Authenticator {
         Instant now = clock.instant();
         Instant signedAt = signed.instant();
         if (signed.validity().isEmpty()) {
-            requireNear(signedAt, now);
+            requireWithinSkew(signedAt, now);
         } else if (signedAt.isAfter(now.plus(MAX_SKEW))) {
             throw S3Error.ACCESS_DENIED.failure("Request is not valid yet");
         } else if (!now.isBefore(signedAt.plus(signed.validity().get()))) {

@@ -27,11 +27,11 @@ final class CanonicalQuery {
      */
     static String of(String rawQuery, QueryParameters parameters) {
         String sent = asSent(rawQuery);
-        return sent == null ? built(parameters) : sent;
+        return sent == null ? build(parameters) : sent;
     }
 
-    static String built(QueryParameters parameters) {
-        return built(parameters, true);
+    static String build(QueryParameters parameters) {
+        return build(parameters, true);
     }
 
     /**
@@ -39,10 +39,10 @@ final class CanonicalQuery {
      * is how MinIO clients sign them.
      */
     static String withValuesInOrder(QueryParameters parameters) {
-        return built(parameters, false);
+        return build(parameters, false);
     }
 
-    private static String built(QueryParameters parameters, boolean sortsValues) {
+    private static String build(QueryParameters parameters, boolean sortsValues) {
         // Sort by name, then by value: "select" comes before "select-type", even though '=' comes after '-'.
         Map<String, List<String>> sorted = new TreeMap<>();
         for (String name : parameters.names()) {

@@ -9,13 +9,13 @@ import java.util.Optional;
  * @param date the signing key's date, as {@code yyyyMMdd}
  */
 record CredentialScope(String accessKeyId, String date, String region, String service) {
-    private static final String END = "/aws4_request";
+    private static final String TERMINATOR = "/aws4_request";
     private static final int DATE_DIGITS = 8;
 
     /** Parses a scope; returns empty if it is malformed. Only the access key ID may contain slashes. */
     static Optional<CredentialScope> parse(String text) {
-        if (!text.endsWith(END)) return Optional.empty();
-        int end = text.length() - END.length();
+        if (!text.endsWith(TERMINATOR)) return Optional.empty();
+        int end = text.length() - TERMINATOR.length();
         int service = text.lastIndexOf('/', end - 1);
         int region = service < 0 ? -1 : text.lastIndexOf('/', service - 1);
         int date = region < 0 ? -1 : text.lastIndexOf('/', region - 1);
@@ -27,7 +27,7 @@ record CredentialScope(String accessKeyId, String date, String region, String se
 
     /** Returns the scope in its signed form, without the access key ID. */
     String text() {
-        return date + "/" + region + "/" + service + END;
+        return date + "/" + region + "/" + service + TERMINATOR;
     }
 
     /** Derives the signing key for this scope. */

@@ -52,7 +52,7 @@ public final class FormSignatures {
     }
 
     private Identity used(KeyHolder holder) {
-        holders.used(holder);
+        holders.recordUse(holder);
         return holder.identity();
     }
 }

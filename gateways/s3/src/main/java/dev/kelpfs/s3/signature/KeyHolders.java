@@ -13,7 +13,7 @@ public interface KeyHolders {
     KeyHolder find(String accessKeyId, String sessionToken);
 
     /** Records that a request was signed with this key. */
-    void used(KeyHolder holder);
+    void recordUse(KeyHolder holder);
 
     /**
      * Returns whether this gateway currently knows an access key.

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 final class SignatureDates {
     /** Obsolete HTTP formats. Neither has a parsed zone; both are UTC. */
-    private static final List<DateTimeFormatter> OLD_FORMS = List.of(
+    private static final List<DateTimeFormatter> OBSOLETE_FORMATS = List.of(
             DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss 'GMT'", Locale.ENGLISH),
             DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH));
 
@@ -27,19 +27,19 @@ final class SignatureDates {
 
     /** Parses a date; returns empty if no format matches. */
     static Optional<Instant> parse(String text) {
-        Optional<Instant> usual = HttpDates.parse(text);
-        if (usual.isPresent()) return usual;
+        Optional<Instant> standard = HttpDates.parse(text);
+        if (standard.isPresent()) return standard;
         try {
             return Optional.of(OffsetDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
-        } catch (DateTimeParseException otherForm) {
-            return OLD_FORMS.stream().flatMap(form -> parse(text, form).stream()).findFirst();
+        } catch (DateTimeParseException mismatch) {
+            return OBSOLETE_FORMATS.stream().flatMap(form -> parse(text, form).stream()).findFirst();
         }
     }
 
     private static Optional<Instant> parse(String text, DateTimeFormatter form) {
         try {
             return Optional.of(LocalDateTime.parse(text, form).toInstant(ZoneOffset.UTC));
-        } catch (DateTimeParseException otherForm) {
+        } catch (DateTimeParseException mismatch) {
             return Optional.empty();
         }
     }

@@ -29,20 +29,20 @@ public record SignedTargets(String signedHost, BucketHosts buckets, Predicate<St
      */
     boolean match(Request request, BiPredicate<String, String> isSigned) {
         String host = request.header("host").orElse("");
-        BiPredicate<String, String> isMeant =
+        BiPredicate<String, String> matches =
                 (name, path) -> buckets.bucket(name).equals(buckets.bucket(request)) && isSigned.test(name, path);
         // The common case.
         String encoded = UriEncoding.encode(request.path(), true);
-        if (isMeant.test(host, encoded)) return true;
+        if (matches.test(host, encoded)) return true;
         // Clients differ in how they encode the path before signing. Accept both forms, since they decode to the same
         // key.
         Set<String> paths = new LinkedHashSet<>(List.of(encoded, request.rawPath()));
         String prefix = BucketHosts.forwardedPrefix(request);
-        boolean isKnown = signedHost.isEmpty() && !prefix.isEmpty() && !isBucket.test(prefix.replaceFirst("^/", "").split("/", 2)[0]);
-        if (isKnown) List.copyOf(paths).forEach(path -> paths.add(prefix + path));
+        boolean usesPrefix = signedHost.isEmpty() && !prefix.isEmpty() && !isBucket.test(prefix.replaceFirst("^/", "").split("/", 2)[0]);
+        if (usesPrefix) List.copyOf(paths).forEach(path -> paths.add(prefix + path));
         Set<String> hosts = signedHost.isEmpty() ? hosts(host, first(request, "x-forwarded-host"), first(request, "x-forwarded-port"))
                 : new LinkedHashSet<>(List.of(signedHost, host));
-        return hosts.stream().anyMatch(name -> paths.stream().anyMatch(path -> isMeant.test(name, path)));
+        return hosts.stream().anyMatch(name -> paths.stream().anyMatch(path -> matches.test(name, path)));
     }
 
     private static Set<String> hosts(String host, String forwarded, String port) {

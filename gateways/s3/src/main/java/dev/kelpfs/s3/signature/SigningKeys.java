@@ -9,15 +9,15 @@ final class SigningKeys {
 
     private record Source(CredentialScope scope, String secret) {}
 
-    private final Map<Source, byte[]> known = new ConcurrentHashMap<>();
+    private final Map<Source, byte[]> cache = new ConcurrentHashMap<>();
 
     byte[] of(CredentialScope scope, String secret) {
         Source source = new Source(scope, secret);
-        byte[] key = known.get(source);
+        byte[] key = cache.get(source);
         if (key != null) return key;
-        byte[] made = scope.signingKey(secret);
-        if (known.size() >= MAX_KEYS) known.clear();
-        known.put(source, made);
-        return made;
+        byte[] derived = scope.signingKey(secret);
+        if (cache.size() >= MAX_KEYS) cache.clear();
+        cache.put(source, derived);
+        return derived;
     }
 }

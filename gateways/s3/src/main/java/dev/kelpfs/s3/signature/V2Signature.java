@@ -30,7 +30,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
     private static final String SCHEME = "AWS ";
     private static final String KEY_ID = "AWSAccessKeyId";
     private static final String AMAZON = "x-amz-";
-    private static final long LAST_SECOND = Instant.MAX.getEpochSecond();
+    private static final long MAX_EPOCH_SECOND = Instant.MAX.getEpochSecond();
     /** The parameters that SDKs sign. */
     private static final Set<String> SUBRESOURCES = Set.of(
             "accelerate", "acl", "analytics", "cors", "defaultObjectAcl", "delete", "encryption", "inventory", "lifecycle", "location",
@@ -53,12 +53,12 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
             throw S3Error.INVALID_ARGUMENT.failure("AWS authorization header is invalid. Expected AwsAccessKeyId:signature");
         }
         // A client that cannot set Date sends x-amz-date instead, and signs an empty date line.
-        Optional<String> own = request.header("x-amz-date");
+        Optional<String> amzDate = request.header("x-amz-date");
         String date = request.header("date").orElse("");
-        Instant time = SignatureDates.parse(own.orElse(date)).filter(each -> !each.isBefore(Instant.EPOCH))
+        Instant time = SignatureDates.parse(amzDate.orElse(date)).filter(each -> !each.isBefore(Instant.EPOCH))
                 .orElseThrow(() -> S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header"));
         return Optional.of(new V2Signature(
-                header.substring(SCHEME.length(), colon), header.substring(colon + 1), own.isPresent() ? "" : date, time, false));
+                header.substring(SCHEME.length(), colon), header.substring(colon + 1), amzDate.isPresent() ? "" : date, time, false));
     }
 
     private static V2Signature inUrl(QueryParameters parameters) {
@@ -72,7 +72,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         if (!expires.matches("-?[0-9]{1,15}")) {
             throw S3Error.ACCESS_DENIED.failure("Invalid date (should be seconds since epoch): " + expires);
         }
-        Instant end = Instant.ofEpochSecond(Math.min(LAST_SECOND, Long.parseLong(expires)));
+        Instant end = Instant.ofEpochSecond(Math.min(MAX_EPOCH_SECOND, Long.parseLong(expires)));
         return new V2Signature(accessKeyId, signature, expires, end, true);
     }
 
@@ -81,7 +81,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
      *
      * @param address the request's target
      */
-    boolean isMadeBy(String secret, Request request, ObjectAddress address, QueryParameters parameters) {
+    boolean matches(String secret, Request request, ObjectAddress address, QueryParameters parameters) {
         String head = request.method().name() + "\n" + value("content-md5", request, parameters) + "\n"
                 + value("content-type", request, parameters) + "\n" + date + "\n" + amazonHeaders(request, parameters);
         String resources = subresources(request, parameters);
@@ -123,7 +123,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
     private static String subresources(Request request, QueryParameters parameters) {
         StringBuilder text = new StringBuilder();
         for (String name : new TreeSet<>(parameters.names())) {
-            if (!SUBRESOURCES.contains(name) && !Subresources.isOne(name, request, parameters)) continue;
+            if (!SUBRESOURCES.contains(name) && !Subresources.isSubresource(name, request, parameters)) continue;
             text.append(text.isEmpty() ? '?' : '&').append(name);
             if (!parameters.text(name).isEmpty()) text.append('=').append(parameters.text(name));
         }

@@ -28,10 +28,10 @@ record V4Signature(
         CredentialScope scope, String time, List<String> headers, String signature, Optional<Duration> validity) {
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
-    private static final int TIME_CHARACTERS = 16;
+    private static final int TIME_LENGTH = 16;
     private static final long MAX_SECONDS = Duration.ofDays(7).toSeconds();
     /** Required parameters of a presigned URL, in the order in which missing ones are reported. */
-    private static final List<String> IN_URL = List.of(
+    private static final List<String> URL_PARAMETERS = List.of(
             "X-Amz-Algorithm", "X-Amz-Credential", "X-Amz-Date", "X-Amz-Expires", "X-Amz-SignedHeaders", "X-Amz-Signature");
 
     /**
@@ -63,12 +63,12 @@ record V4Signature(
     }
 
     private static V4Signature inUrl(QueryParameters parameters) {
-        for (String name : IN_URL) {
-            if (parameters.text(name).isEmpty()) throw wrongUrl(name + " is missing");
+        for (String name : URL_PARAMETERS) {
+            if (parameters.text(name).isEmpty()) throw invalidUrl(name + " is missing");
         }
-        if (!parameters.text("X-Amz-Algorithm").equals(ALGORITHM)) throw wrongUrl("X-Amz-Algorithm only supports " + ALGORITHM);
+        if (!parameters.text("X-Amz-Algorithm").equals(ALGORITHM)) throw invalidUrl("X-Amz-Algorithm only supports " + ALGORITHM);
         CredentialScope scope = CredentialScope.parse(parameters.text("X-Amz-Credential"))
-                .orElseThrow(() -> wrongUrl("X-Amz-Credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request"));
+                .orElseThrow(() -> invalidUrl("X-Amz-Credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request"));
         return new V4Signature(
                 scope, parameters.text("X-Amz-Date"), names(parameters.text("X-Amz-SignedHeaders")), parameters.text("X-Amz-Signature"),
                 Optional.of(Duration.ofSeconds(seconds(parameters.text("X-Amz-Expires")))));
@@ -79,10 +79,10 @@ record V4Signature(
         try {
             seconds = Long.parseLong(text);
         } catch (NumberFormatException noNumber) {
-            throw wrongUrl("X-Amz-Expires should be a number, got " + text);
+            throw invalidUrl("X-Amz-Expires should be a number, got " + text);
         }
-        if (seconds < 0) throw wrongUrl("X-Amz-Expires must be non-negative, got " + text);
-        if (seconds > MAX_SECONDS) throw wrongUrl("X-Amz-Expires must be at most a week (" + MAX_SECONDS + " seconds), got " + text);
+        if (seconds < 0) throw invalidUrl("X-Amz-Expires must be non-negative, got " + text);
+        if (seconds > MAX_SECONDS) throw invalidUrl("X-Amz-Expires must be at most a week (" + MAX_SECONDS + " seconds), got " + text);
         return seconds;
     }
 
@@ -98,7 +98,7 @@ record V4Signature(
         return S3Error.AUTHORIZATION_HEADER_MALFORMED.failure("The authorization header is malformed; " + reason);
     }
 
-    private static S3Exception wrongUrl(String reason) {
+    private static S3Exception invalidUrl(String reason) {
         return S3Error.AUTHORIZATION_QUERY_PARAMETERS_ERROR.failure(reason);
     }
 
@@ -109,7 +109,7 @@ record V4Signature(
      */
     Instant instant() {
         try {
-            if (time.length() == TIME_CHARACTERS && time.charAt(8) == 'T' && time.endsWith("Z")) {
+            if (time.length() == TIME_LENGTH && time.charAt(8) == 'T' && time.endsWith("Z")) {
                 return LocalDateTime.of(number(0, 4), number(4, 6), number(6, 8), number(9, 11), number(11, 13), number(13, 15))
                         .toInstant(ZoneOffset.UTC);
             }
@@ -117,7 +117,7 @@ record V4Signature(
             // Rejected below.
         }
         throw validity.isPresent()
-                ? wrongUrl("X-Amz-Date must be in the form yyyyMMdd'T'HHmmss'Z', got " + time)
+                ? invalidUrl("X-Amz-Date must be in the form yyyyMMdd'T'HHmmss'Z', got " + time)
                 : S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header, got " + time);
     }
 
@@ -143,7 +143,7 @@ record V4Signature(
     void requireS3() {
         if (scope.service().equals("s3")) return;
         String reason = "the service must be s3, got " + scope.service();
-        throw validity.isPresent() ? wrongUrl(reason) : malformed(reason);
+        throw validity.isPresent() ? invalidUrl(reason) : malformed(reason);
     }
 
     /**
@@ -151,14 +151,14 @@ record V4Signature(
      *
      * @throws S3Exception if it does not
      */
-    void requireScopeOfDay() {
+    void requireMatchingDate() {
         if (time.startsWith(scope.date())) return;
-        throw validity.isPresent() ? wrongUrl("the date in X-Amz-Credential does not match X-Amz-Date")
+        throw validity.isPresent() ? invalidUrl("the date in X-Amz-Credential does not match X-Amz-Date")
                 : malformed("the date in Credential does not match the request date " + time);
     }
 
     /** Returns the string to sign. */
-    String textToSign(String canonicalRequest) {
+    String stringToSign(String canonicalRequest) {
         return ALGORITHM + "\n" + time + "\n" + scope.text() + "\n" + Hmac.sha256Hex(canonicalRequest);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Overrides the default permissions of new files in buckets, for applications that read them through a mount. */
 public final class FileModeTree extends ForwardingFileTree {
     /** The gateway's default file permissions. Files with any other mode got it from elsewhere, and keep it. */
-    public static final int USUAL = 0660;
+    public static final int DEFAULT_MODE = 0660;
 
     private final int permissions;
 
@@ -28,19 +28,19 @@ public final class FileModeTree extends ForwardingFileTree {
 
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return super.change(paths, changes -> step.run(new Marking(changes)));
+        return super.change(paths, changes -> step.run(new ModeChanges(changes)));
     }
 
-    private Entry marked(EntryPath path, Entry entry) {
-        boolean isUsual = entry.getAttributes().getFileMode() == USUAL;
-        if (!isUsual || EntryMode.isDirectory(entry) || !path.isBelow(buckets())) return entry;
+    private Entry withMode(EntryPath path, Entry entry) {
+        boolean hasDefaultMode = entry.getAttributes().getFileMode() == DEFAULT_MODE;
+        if (!hasDefaultMode || EntryMode.isDirectory(entry) || !path.isBelow(buckets())) return entry;
         return entry.toBuilder().setAttributes(entry.getAttributes().toBuilder().setFileMode(permissions)).build();
     }
 
-    private final class Marking implements Changes {
+    private final class ModeChanges implements Changes {
         private final Changes changes;
 
-        Marking(Changes changes) {
+        ModeChanges(Changes changes) {
             this.changes = changes;
         }
 
@@ -56,12 +56,12 @@ public final class FileModeTree extends ForwardingFileTree {
 
         @Override
         public void put(EntryPath path, Entry entry) throws IOException {
-            changes.put(path, marked(path, entry));
+            changes.put(path, withMode(path, entry));
         }
 
         @Override
         public void putUnfinished(EntryPath path, Entry entry) throws IOException {
-            changes.putUnfinished(path, marked(path, entry));
+            changes.putUnfinished(path, withMode(path, entry));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.store;
 
 import dev.kelpfs.chunks.ContentCommit;
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.entry.EntryPath;
@@ -31,7 +31,7 @@ public final class S3FileTree extends ForwardingFileTree {
         try {
             return changeObjects(paths, step);
         } catch (FilerException failed) {
-            throw refusal(failed);
+            throw toS3Exception(failed);
         }
     }
 
@@ -42,12 +42,12 @@ public final class S3FileTree extends ForwardingFileTree {
      */
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteTerms terms, ContentCommit.Preparation<P> preparation,
+            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step) throws IOException {
         try {
             return super.write(path, content, terms, preparation, step);
         } catch (FilerException failed) {
-            throw refusal(failed);
+            throw toS3Exception(failed);
         }
     }
 
@@ -57,11 +57,11 @@ public final class S3FileTree extends ForwardingFileTree {
      * @throws S3Exception if a filer rule rejects the data
      */
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteTerms terms) throws IOException {
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
         try {
             return super.store(path, content, terms);
         } catch (FilerException failed) {
-            throw refusal(failed);
+            throw toS3Exception(failed);
         }
     }
 
@@ -87,15 +87,15 @@ public final class S3FileTree extends ForwardingFileTree {
      *
      * @throws FilerException if the outcome of the change is unknown
      */
-    private static S3Exception refusal(FilerException failed) throws FilerException {
+    private static S3Exception toS3Exception(FilerException failed) throws FilerException {
         String reason = failed.explanation();
         return switch (failed.reason()) {
             case NOT_FOUND -> S3Error.NO_SUCH_KEY.failure();
             case BUSY -> S3Error.SLOW_DOWN.failure(reason);
             case READ_ONLY, WRITE_ONCE -> S3Error.ACCESS_DENIED.failure(reason);
             case NAME_TOO_LONG -> S3Error.KEY_TOO_LONG.failure(reason);
-            case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, REFUSED -> S3Error.INVALID_REQUEST.failure(reason);
-            case NO_ROOM -> S3Error.SERVICE_UNAVAILABLE.failure("The cluster is out of space: " + reason);
+            case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, REJECTED -> S3Error.INVALID_REQUEST.failure(reason);
+            case NO_SPACE -> S3Error.SERVICE_UNAVAILABLE.failure("The cluster is out of space: " + reason);
             case UNREACHABLE, OUTCOME_UNKNOWN -> throw failed;
         };
     }

@@ -35,7 +35,7 @@ public record VersionFolder(Entry entry) {
     private static final String IS_MARKER = LATEST + "Is-Delete-Marker";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     /** Maps each directory attribute to the latest version's attribute that it mirrors. */
-    private static final Map<String, String> COPIES = Map.of(
+    private static final Map<String, String> MIRRORED_ATTRIBUTES = Map.of(
             ID, VERSION_ID, LATEST + "ETag", "Seaweed-X-Amz-ETag", LATEST + "Owner", "Seaweed-X-Amz-Owner",
             LATEST + "Storage-Class", "X-Amz-Storage-Class");
     private static final ByteString TRUE = ByteString.copyFromUtf8("true");
@@ -75,8 +75,8 @@ public record VersionFolder(Entry entry) {
         if (!isKnown) return Optional.empty();
         Entry.Builder version = Entry.newBuilder().setName(latestName()).setAttributes(FuseAttributes.newBuilder()
                 .setFileSize(Long.parseLong(text(SIZE))).setMtime(Long.parseLong(text(TIME))));
-        COPIES.forEach((here, there) -> {
-            if (entry.containsExtended(here)) version.putExtended(there, entry.getExtendedOrThrow(here));
+        MIRRORED_ATTRIBUTES.forEach((folderAttribute, versionAttribute) -> {
+            if (entry.containsExtended(folderAttribute)) version.putExtended(versionAttribute, entry.getExtendedOrThrow(folderAttribute));
         });
         if (isMarker) version.putExtended(DELETE_MARKER, TRUE);
         return Optional.of(version.build());
@@ -93,8 +93,8 @@ public record VersionFolder(Entry entry) {
      */
     public VersionFolder withLatest(String fileName, Entry version, long bytes) {
         Entry.Builder changed = withoutLatest();
-        COPIES.forEach((here, there) -> {
-            if (version.containsExtended(there)) changed.putExtended(here, version.getExtendedOrThrow(there));
+        MIRRORED_ATTRIBUTES.forEach((folderAttribute, versionAttribute) -> {
+            if (version.containsExtended(versionAttribute)) changed.putExtended(folderAttribute, version.getExtendedOrThrow(versionAttribute));
         });
         changed.putExtended(FILE_NAME, ByteString.copyFromUtf8(fileName))
                 .putExtended(SIZE, decimal(bytes))

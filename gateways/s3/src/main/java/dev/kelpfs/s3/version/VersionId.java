@@ -33,7 +33,7 @@ public final class VersionId {
     }
 
     /** Returns whether a string is a well-formed version ID, from this or another S3 server. */
-    public static boolean isPossible(String text) {
+    public static boolean isValid(String text) {
         return text.equals(NULL) || ID.matcher(text).matches();
     }
 

@@ -27,7 +27,7 @@ class LogTargetTest {
                 + "|web 000000000000/eu-north-1/shop/2026/03/01/2026-03-01-00-00-00-AB",
         "<PartitionedPrefix><PartitionDateSource>DeliveryTime</PartitionDateSource></PartitionedPrefix>"
                 + "|web 000000000000/eu-north-1/shop/2026/03/02/2026-03-02-00-00-04-AB"})
-    void keysAreMadeAsTheirFormatSays(String format, String key) {
+    void buildsKeysInConfiguredFormat(String format, String key) {
         byte[] document = document(format == null ? "" : "<TargetObjectKeyFormat>" + format + "</TargetObjectKeyFormat>");
         LogTarget target = LogTarget.parse(document).orElseThrow();
         LogSource source = new LogSource("shop", "anna", "eu-north-1", ByteString.EMPTY, LocalDate.of(2026, 3, 1));
@@ -41,12 +41,12 @@ class LogTargetTest {
         "<TargetObjectKeyFormat><PartitionedPrefix><PartitionDateSource>never</PartitionDateSource></PartitionedPrefix>"
                 + "</TargetObjectKeyFormat>",
         "<TargetGrants><Grant/></TargetGrants>"})
-    void whatWouldHaveNoEffectIsRefused(String more) {
+    void rejectsUnsupportedSettings(String more) {
         assertThatThrownBy(() -> LogTarget.parse(document(more))).isInstanceOf(S3Exception.class);
     }
 
     @Test
-    void anEmptyDocumentTurnsTheLogOff() {
+    void emptyDocumentDisablesLogging() {
         assertThat(LogTarget.parse("<BucketLoggingStatus/>".getBytes(UTF_8))).isEmpty();
     }
 }

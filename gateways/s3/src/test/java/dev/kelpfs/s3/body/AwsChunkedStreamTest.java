@@ -41,13 +41,13 @@ class AwsChunkedStreamTest {
     }
 
     @Test
-    void readsWhatWasSigned() throws IOException {
+    void readsSignedChunks() throws IOException {
         assertThat(new String(read(FIRST + SECOND + LAST), StandardCharsets.US_ASCII)).isEqualTo("a".repeat(66_560));
     }
 
     /** Uses the example with a trailing checksum ("... with trailing headers"). */
     @Test
-    void aTrailerIsWhatWasSigned() throws IOException {
+    void verifiesTrailerSignature() throws IOException {
         String seed = "106e2a8a18243abcf37539882f36619c00e2dfc72633413f02d3b74544bfeb8e";
         String chunks = chunk("10000", "b474d8862b1487a5145d686f57f013e54db672cee1c953b3010fb58501ef5aa2", "a".repeat(65_536))
                 + chunk("400", "1c1344b170168f8e65b41376b44b20fe354e373826ccbbe2c1d40a8cae51e5c7", "a".repeat(1024))
@@ -73,7 +73,7 @@ class AwsChunkedStreamTest {
 
     /** {@code mc cp --checksum} sends its checksum in this form. */
     @Test
-    void aTrailerWithoutSignatureCanHaveAnotherEmptyLine() throws IOException {
+    void unsignedTrailerAllowsExtraEmptyLine() throws IOException {
         for (String end : new String[] {"x-amz-checksum-crc32:NhCmhg==\n\r\n\r\n", "x-amz-checksum-crc32:NhCmhg==\r\n\r\n"}) {
             AwsChunkedStream body = new AwsChunkedStream(new ByteArrayInputStream(("5\r\nhello\r\n0\r\n" + end).getBytes(
                     StandardCharsets.ISO_8859_1)), new Payload.Chunked(Optional.empty(), true));
@@ -83,7 +83,7 @@ class AwsChunkedStreamTest {
     }
 
     @Test
-    void everyChunkComesOnceAndInOrder() {
+    void rejectsReorderedMissingOrCorruptChunks() {
         for (String body : new String[] {
             SECOND + FIRST + LAST, FIRST + LAST, FIRST + SECOND, FIRST + FIRST + SECOND + LAST,
             FIRST + SECOND.replace("aaaa", "aaab") + LAST, FIRST + SECOND + LAST + "x", FIRST + SECOND + LAST + LAST,

@@ -32,7 +32,7 @@ class EventRulesTest {
     private static final String HOOK = "arn:minio:sqs:us-east-1:hook:webhook";
 
     @Test
-    void aRuleIsAboutItsEventsAndKeys() {
+    void matchesByEventTypeAndKey() {
         EventRule rule = parse(rule(HOOK, "s3:ObjectCreated:*", "Prefix", "photos/", "suffix", ".jpg")).getFirst();
 
         assertThat(EventRules.document(List.of(rule))).contains("<Name>prefix</Name><Value>photos/</Value>", "<Name>suffix</Name>");
@@ -45,7 +45,7 @@ class EventRulesTest {
 
     /** Tools compare the configuration they read back with the one they sent. */
     @Test
-    void whatIsReadIsWhatWasSent() {
+    void rulesRoundTrip() {
         List<EventRule> rules = parse(
                 "<TopicConfiguration><Id>t</Id><Topic>arn:aws:sns:eu:1:topic</Topic><Event>s3:ObjectAcl:Put</Event></TopicConfiguration>"
                         + rule(HOOK, "s3:ObjectCreated:Put", "prefix", " a&amp;b"));
@@ -57,27 +57,27 @@ class EventRulesTest {
     }
 
     @Test
-    void whatWouldNotTakeEffectIsRefused() {
-        refused(rule(HOOK, "s3:ObjectAccessed:Get"), "reads emit no events");
-        refused(rule(HOOK, "s3:ObjectCreated"), "'s3:ObjectCreated' is not supported");
-        refused(rule(HOOK, "s3:ObjectCreated:*", "middle", "a"), "must be either prefix or suffix");
-        refused(rule(HOOK, "s3:ObjectCreated:*", "prefix", "a", "Prefix", "b"), "more than one prefix");
-        refused("<QueueConfiguration><Queue>" + HOOK + "</Queue></QueueConfiguration>", "at least one Event");
-        refused("<EventBridgeConfiguration/>", "EventBridge is not supported");
-        refused("<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot contain Events");
+    void rejectsIneffectiveRules() {
+        assertRejected(rule(HOOK, "s3:ObjectAccessed:Get"), "reads emit no events");
+        assertRejected(rule(HOOK, "s3:ObjectCreated"), "'s3:ObjectCreated' is not supported");
+        assertRejected(rule(HOOK, "s3:ObjectCreated:*", "middle", "a"), "must be either prefix or suffix");
+        assertRejected(rule(HOOK, "s3:ObjectCreated:*", "prefix", "a", "Prefix", "b"), "more than one prefix");
+        assertRejected("<QueueConfiguration><Queue>" + HOOK + "</Queue></QueueConfiguration>", "at least one Event");
+        assertRejected("<EventBridgeConfiguration/>", "EventBridge is not supported");
+        assertRejected("<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot contain Events");
     }
 
     /** Two rules may match the same events only if they have different targets. */
     @Test
-    void rulesOfATargetDoNotOverlap() {
+    void rejectsOverlappingRulesForSameTarget() {
         String photos = rule(HOOK, "s3:ObjectCreated:*", "prefix", "photos/");
-        refused(photos + rule("arn:aws:sqs:eu:1:hook", "s3:ObjectCreated:Put", "prefix", "photos/2026/"), "overlap");
+        assertRejected(photos + rule("arn:aws:sqs:eu:1:hook", "s3:ObjectCreated:Put", "prefix", "photos/2026/"), "overlap");
         assertThat(parse(photos + rule(HOOK, "s3:ObjectCreated:*", "prefix", "films/"))).hasSize(2);
         assertThat(parse(photos + rule(HOOK, "s3:ObjectRemoved:*", "prefix", "photos/"))).hasSize(2);
         assertThat(parse(photos + rule("arn:minio:sqs::other:kafka", "s3:ObjectCreated:*"))).hasSize(2);
     }
 
-    private static void refused(String rules, String reason) {
+    private static void assertRejected(String rules, String reason) {
         assertThatThrownBy(() -> parse(rules)).isInstanceOf(S3Exception.class).hasMessageContaining(reason);
     }
 }

@@ -31,7 +31,7 @@ class ObjectChangesTest {
 
     /** Some clients record timestamps with one-second resolution. */
     @Test
-    void whatIsAppendedWithinASecondIsAnEvent() {
+    void appendWithinSameSecondEmitsEvent() {
         assertThat(events(file(10, "1,1"), file(20, "1,1", "1,2"))).containsExactly(EventType.PUT);
         assertThat(events(file(20, "1,1", "1,2"), file(20, "1,3"))).as("the filer merged two chunks").isEmpty();
     }

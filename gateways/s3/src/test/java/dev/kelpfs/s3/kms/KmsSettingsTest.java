@@ -43,7 +43,7 @@ class KmsSettingsTest {
     }
 
     @Test
-    void theTokenIsReadAnewFromItsFile() throws Exception {
+    void readsTokenFromFile() throws Exception {
         KmsSettings settings = settings("type=vault address=https://bao:8200/ transit_path=/team/transit/ token_file=/run/token")
                 .orElseThrow();
         assertThat(settings).hasToString("KmsSettings[https://bao:8200/v1/team/transit]");
@@ -53,7 +53,7 @@ class KmsSettingsTest {
     }
 
     @Test
-    void aFileOfIdentitiesCanHaveThem() throws Exception {
+    void readsSettingsFromIdentitiesFile() throws Exception {
         assertThat(KmsSection.read("""
                 {"identities": [], "kms": {"default_provider": "openbao", "providers": {"openbao": {"type": "openbao",
                   "address": "http://localhost:8200", "token": "root", "cache_enabled": true, "request_timeout": 30}}}}""", FILES))
@@ -75,27 +75,27 @@ class KmsSettingsTest {
         "type=openbao address=https://bao token=a transit_path=../sys|transit_path",
         "type=openbao address=https://bao token=a default_key=a/b|default_key",
         "type=openbao address=https://bao token=a request_timeout=0|request_timeout"})
-    void whatCannotWorkStopsTheStart(String settings, String reason) {
+    void rejectsInvalidSettings(String settings, String reason) {
         assertThatThrownBy(() -> settings(settings)).isInstanceOf(ConfigurationException.class).hasMessageContaining(reason);
     }
 
     @Test
-    void keysAreForgottenByTimeAndNumber() {
+    void evictsKeysByAgeAndCount() {
         AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1);
-        RecentKeys<String> keys = new RecentKeys<>(nanos::get);
-        for (int i = 0; i <= RecentKeys.MOST; i++) {
-            keys.keep("k" + i, "v" + i);
+        KeyCache<String> keys = new KeyCache<>(nanos::get);
+        for (int i = 0; i <= KeyCache.MAX_ENTRIES; i++) {
+            keys.put("k" + i, "v" + i);
             assertThat(keys.find("k0").isPresent()).as("recently used").isTrue();
         }
         assertThat(keys.find("k1")).isEmpty();
         assertThat(keys.find("k2")).contains("v2");
-        nanos.addAndGet(RecentKeys.LIFE.toNanos());
+        nanos.addAndGet(KeyCache.TTL.toNanos());
         assertThat(keys.find("k2")).isEmpty();
     }
 
     /** Sends more requests than are allowed to wait for the KMS concurrently. */
     @Test
-    void aSilentServiceIsGivenUp() throws Exception {
+    void timesOutOnUnresponsiveKms() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor()) {
             KmsSettings settings = settings("type=openbao token=a request_timeout=1 address=http://127.0.0.1:" + silent.getLocalPort())
@@ -103,7 +103,7 @@ class KmsSettingsTest {
             try (KeyManagement keys = KeyManagement.start(settings, Ticker.system())) {
                 List<Callable<DataKey>> all = Collections.nCopies(100, () -> keys.create("a"));
                 assertThat(requests.invokeAll(all)).extracting(Future::exceptionNow).allSatisfy(
-                        refused -> assertThat(((S3Exception) refused).status()).isEqualTo(503));
+                        rejected -> assertThat(((S3Exception) rejected).status()).isEqualTo(503));
             }
         }
     }

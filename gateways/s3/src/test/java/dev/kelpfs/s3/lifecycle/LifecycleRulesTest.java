@@ -30,7 +30,7 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void anObjectExpiresAtTheMidnightAfterItsDays() {
+    void roundsExpirationUpToMidnight() {
         LifecycleRule rule = rules("<Status>Enabled</Status><Filter><Prefix>logs/</Prefix></Filter>"
                 + "<Expiration><Days>2</Days></Expiration>").getFirst();
         StoredObject log = object("logs/1", 5, "x");
@@ -40,7 +40,7 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void shortDaysEndAtTheirOwnMidnights() {
+    void roundsExpirationToCustomDayLength() {
         LifecycleRule rule = rules("<Status>Enabled</Status><Filter/><Expiration><Days>2</Days></Expiration>").getFirst()
                 .withDay(Duration.ofSeconds(10));
         assertThat(rule.expires(object("k", 5, "x"), NOON.plusSeconds(19))).isFalse();
@@ -53,14 +53,14 @@ class LifecycleRulesTest {
 
     /** Clients must send a filter, but SeaweedFS accepted rules without one. */
     @Test
-    void storedRulesWithoutAFilterAreForAllObjects() {
+    void storedRuleWithoutFilterMatchesAllObjects() {
         byte[] stored = ("<LifecycleConfiguration><Rule><Status>Enabled</Status><Expiration><Days>1</Days></Expiration></Rule>"
                 + "</LifecycleConfiguration>").getBytes(UTF_8);
         assertThat(LifecycleRules.ofStored(stored).getFirst().expires(object("k", 5, "x"), NOON.plus(Duration.ofDays(2)))).isTrue();
     }
 
     @Test
-    void allPartsOfAFilterCount() {
+    void requiresAllFilterConditions() {
         LifecycleRule rule = rules("<ID>a</ID><Status>Enabled</Status><Filter><And><Prefix>l</Prefix>"
                 + "<Tag><Key>kind</Key><Value>old</Value></Tag>"
                 + "<ObjectSizeGreaterThan>4</ObjectSizeGreaterThan></And></Filter>"
@@ -72,7 +72,7 @@ class LifecycleRulesTest {
     }
 
     @Test
-    void objectsMoveToTheColdestClassThatIsDue() {
+    void transitionsToColdestDueClass() {
         LifecycleRule rule = rules("<ID>a</ID><Status>Enabled</Status><Filter/>"
                 + "<Transition><Days>30</Days><StorageClass>GLACIER</StorageClass></Transition>"
                 + "<Transition><Days>2</Days><StorageClass>STANDARD_IA</StorageClass></Transition>"
@@ -105,7 +105,7 @@ class LifecycleRulesTest {
         "<Status>Enabled</Status><Filter/><Transition><StorageClass>GLACIER</StorageClass></Transition>",
         "<Status>Enabled</Status><Filter/><Transition><Days>3</Days><StorageClass>GLACIER</StorageClass></Transition>"
                 + "<Expiration><Days>3</Days></Expiration>"})
-    void whatCannotBeCarriedOutIsRefused(String rule) {
+    void rejectsInvalidRules(String rule) {
         assertThatThrownBy(() -> rules(rule)).isInstanceOf(S3Exception.class);
     }
 }

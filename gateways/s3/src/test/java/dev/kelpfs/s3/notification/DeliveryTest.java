@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class DeliveryTest {
     /** Without a backoff, the gateway would spin while the filer rejects writes. */
     @Test
-    void aFilerThatRefusesIsAskedAgainAfterAPause() throws Exception {
+    void backsOffWhenFilerRejectsRequests() throws Exception {
         AtomicInteger calls = new AtomicInteger();
-        FileTree refusing = (FileTree) Proxy.newProxyInstance(FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class},
+        FileTree rejecting = (FileTree) Proxy.newProxyInstance(FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class},
                 (proxy, method, arguments) -> {
                     calls.incrementAndGet();
                     throw new IOException("this filer is rejecting writes");
@@ -36,8 +36,8 @@ class DeliveryTest {
                 new CountDownLatch(1).await();
             }
         };
-        try (Delivery _ = new Delivery(new TargetDefinition("hook", Map.of(), 0), EventTargets.NONE, refusing, "gateway", ticker)) {
-            Await.until("delivery backs off", Await.LONGEST, () -> pause.getCount() == 0);
+        try (Delivery _ = new Delivery(new TargetDefinition("hook", Map.of(), 0), EventTargets.NONE, rejecting, "gateway", ticker)) {
+            Await.until("delivery backs off", Await.MAX_TIMEOUT, () -> pause.getCount() == 0);
             assertThat(calls).hasValue(1);
         }
     }

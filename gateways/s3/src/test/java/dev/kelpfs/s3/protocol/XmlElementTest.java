@@ -14,7 +14,7 @@ class XmlElementTest {
     }
 
     @Test
-    void namespacesDoNotMatterAndTextsAreExact() {
+    void ignoresNamespacesAndPreservesText() {
         XmlElement document = parse("<d:Delete xmlns:d=\"http://s3.amazonaws.com/doc/2006-03-01/\">"
                 + "<Object><Key> a &amp; b&#x20AC;</Key></Object><Quiet> true </Quiet></d:Delete>");
         assertThat(document.children("Object").getFirst().child("Key").orElseThrow().exactText()).isEqualTo(" a & b€");
@@ -27,8 +27,8 @@ class XmlElementTest {
         "<Delete>", "", "Delete",
         "<Delete><a><a><a><a><a><a><a><a><a><a><a><a><a><a><a><a/></a></a></a></a></a></a></a></a></a></a></a></a></a></a></a></Delete>"
     })
-    void refusesEntitiesAndWhatIsNoSuchDocument(String text) {
+    void rejectsEntitiesAndMalformedDocuments(String text) {
         assertThatThrownBy(() -> parse(text)).isInstanceOfSatisfying(
-                S3Exception.class, refused -> assertThat(refused.error()).isEqualTo(S3Error.MALFORMED_XML));
+                S3Exception.class, rejected -> assertThat(rejected.error()).isEqualTo(S3Error.MALFORMED_XML));
     }
 }

@@ -17,7 +17,7 @@ class CanonicalQueryTest {
     private static final int ROUNDS = 200_000;
 
     @Test
-    void aQueryThatIsTakenAsItCameIsThatWhichWouldBeBuilt() {
+    void fastPathMatchesBuiltQuery() {
         RandomGenerator random = Seed.announced("queries").random();
         int taken = 0;
         for (int round = 0; round < ROUNDS; round++) {
@@ -26,13 +26,13 @@ class CanonicalQueryTest {
             String sent = CanonicalQuery.asSent(query.toString());
             if (sent == null) continue;
             taken++;
-            assertThat(sent).as("query %s", query).isEqualTo(CanonicalQuery.built(QueryParameters.parse(query.toString())));
+            assertThat(sent).as("query %s", query).isEqualTo(CanonicalQuery.build(QueryParameters.parse(query.toString())));
         }
         assertThat(taken).isGreaterThan(ROUNDS / 100);
     }
 
     @Test
-    void theQueryOfAPresignedUrlIsTakenAsItCame() {
+    void presignedQueryUsesFastPath() {
         String signed = "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKID%2F20261222%2Fus-east-1%2Fs3%2Faws4_request"
                 + "&X-Amz-Date=20261222T000000Z&X-Amz-Expires=60&X-Amz-SignedHeaders=host";
         assertThat(CanonicalQuery.asSent(signed + "&X-Amz-Signature=0a")).isEqualTo(signed);
@@ -42,9 +42,9 @@ class CanonicalQueryTest {
 
     /** MinIO clients sign this way when they listen for bucket events. */
     @Test
-    void valuesOfARepeatedParameterCanBeSignedInTheirOrder() {
+    void canPreserveOrderOfRepeatedValues() {
         QueryParameters sent = QueryParameters.parse("ping=10&events=b&events=a");
-        assertThat(CanonicalQuery.built(sent)).isEqualTo("events=a&events=b&ping=10");
+        assertThat(CanonicalQuery.build(sent)).isEqualTo("events=a&events=b&ping=10");
         assertThat(CanonicalQuery.withValuesInOrder(sent)).isEqualTo("events=b&events=a&ping=10");
     }
 }

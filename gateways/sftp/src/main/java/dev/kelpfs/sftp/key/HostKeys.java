@@ -46,8 +46,8 @@ public final class HostKeys {
             Iterable<KeyPair> found =
                     SecurityUtils.loadKeyPairIdentities(null, NamedResource.ofName(name), in, FilePasswordProvider.EMPTY);
             if (found != null) found.forEach(keys::add);
-        } catch (GeneralSecurityException | IOException wrong) {
-            throw new IOException(name + " is not a usable private key: " + wrong.getMessage(), wrong);
+        } catch (GeneralSecurityException | IOException invalid) {
+            throw new IOException(name + " is not a usable private key: " + invalid.getMessage(), invalid);
         }
         if (keys.isEmpty()) throw new IOException(name + " contains no private key; expected PEM or OpenSSH format, without a passphrase");
         return keys;
@@ -66,8 +66,8 @@ public final class HostKeys {
                 for (String line : new String(in.readAllBytes(), US_ASCII).lines().toList()) keys.add(pair(line.split(" ")));
                 return keys;
             }
-        } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException damaged) {
-            throw new IOException(FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept", damaged);
+        } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException corrupt) {
+            throw new IOException(FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept", corrupt);
         }
     }
 

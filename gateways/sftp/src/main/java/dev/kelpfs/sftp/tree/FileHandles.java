@@ -132,7 +132,7 @@ final class FileHandles {
         if (isLast && !shared.isDeleted) byPath.remove(shared.file.path());
         try {
             if (handle.writes && isComplete) handle.commit();
-            else if (isLast && shared.file.isChanged() && !shared.isDeleted) keepPart(shared);
+            else if (isLast && shared.file.isChanged() && !shared.isDeleted) savePartialUpload(shared);
         } catch (IOException failed) {
             // Log it, because some clients ignore the response to a close.
             LOG.warn("failed to store the writes to {}: {}", shared.file.path(), failed.getMessage());
@@ -143,10 +143,10 @@ final class FileHandles {
         }
     }
 
-    private void keepPart(Shared shared) throws IOException {
+    private void savePartialUpload(Shared shared) throws IOException {
         OpenFile file = shared.file;
         // As on a local disk, acknowledged writes to an existing file take effect.
-        if (!file.isWhollyNew()) {
+        if (!file.isEntirelyNew()) {
             file.commit();
             return;
         }
@@ -192,9 +192,9 @@ final class FileHandles {
     synchronized boolean change(EntryPath path, UnaryOperator<FuseAttributes.Builder> change) throws IOException {
         Shared shared = byPath.get(path);
         if (shared == null) return false;
-        boolean isAlone = !shared.file.isChanged();
+        boolean isOnlyChange = !shared.file.isChanged();
         shared.file.change(change);
-        if (isAlone) shared.file.commit();
+        if (isOnlyChange) shared.file.commit();
         return true;
     }
 
@@ -225,9 +225,9 @@ final class FileHandles {
     /** Marks open files as deleted, so that writes to them are never stored. */
     private void deleted(EntryPath path) {
         byPath.entrySet().removeIf(each -> {
-            boolean isGone = each.getKey().equals(path) || each.getKey().isBelow(path);
-            if (isGone) each.getValue().isDeleted = true;
-            return isGone;
+            boolean isAffected = each.getKey().equals(path) || each.getKey().isBelow(path);
+            if (isAffected) each.getValue().isDeleted = true;
+            return isAffected;
         });
     }
 

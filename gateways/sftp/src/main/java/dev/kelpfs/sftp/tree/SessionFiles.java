@@ -8,8 +8,8 @@ import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.open.OpenFile;
-import dev.kelpfs.sftp.tree.SymbolicLinks.Place;
-import dev.kelpfs.sftp.user.FileRights.Use;
+import dev.kelpfs.sftp.tree.SymbolicLinks.ResolvedPath;
+import dev.kelpfs.sftp.user.FilePermissions.Use;
 import dev.kelpfs.sftp.user.SftpUser;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -59,7 +59,7 @@ public final class SessionFiles {
     }
 
     /** Creates the user's home directory with owner-only permissions if it does not exist. */
-    public void provideHome() throws IOException {
+    public void ensureHome() throws IOException {
         EntryPath home = user.home();
         if (home.isRoot() || files.find(home).isPresent()) return;
         Entry directory = Entry.newBuilder().setName(home.name()).setIsDirectory(true)
@@ -86,11 +86,11 @@ public final class SessionFiles {
     }
 
     private void require(Use use, EntryPath path) throws AccessDeniedException {
-        if (!user.rights().allow(use, path)) throw denied(path);
+        if (!user.permissions().allow(use, path)) throw denied(path);
     }
 
     private void requireNewPath(EntryPath from, EntryPath to) throws AccessDeniedException {
-        if (!user.rights().allowNewPath(from, to)) throw denied(from);
+        if (!user.permissions().allowNewPath(from, to)) throw denied(from);
     }
 
     /** Checks that every file under a directory may be moved. */
@@ -110,10 +110,10 @@ public final class SessionFiles {
     }
 
     private AccessDeniedException denied(EntryPath path) {
-        return new AccessDeniedException(shown(path), null, "permission denied for " + user.name());
+        return new AccessDeniedException(userPath(path), null, "permission denied for " + user.name());
     }
 
-    private String shown(EntryPath path) {
+    private String userPath(EntryPath path) {
         if (user.home().isRoot() || !path.isBelow(user.home())) return path.equals(user.home()) ? "/" : path.toString();
         return path.toString().substring(user.home().toString().length());
     }
@@ -124,26 +124,26 @@ public final class SessionFiles {
      * @throws NoSuchFileException if it does not exist
      */
     Entry attributes(EntryPath path, boolean followsLinks) throws IOException {
-        Place place = links.resolve(path, followsLinks);
-        require(Use.SEE, place.path());
-        return place.entry().orElseThrow(() -> new NoSuchFileException(shown(path)));
+        ResolvedPath resolved = links.resolve(path, followsLinks);
+        require(Use.SEE, resolved.path());
+        return resolved.entry().orElseThrow(() -> new NoSuchFileException(userPath(path)));
     }
 
     String linkTarget(EntryPath path) throws IOException {
         Entry entry = attributes(path, false);
         if (SymbolicLinks.isLink(entry)) return entry.getAttributes().getSymlinkTarget();
-        throw new FileSystemException(shown(path), null, "not a symbolic link");
+        throw new FileSystemException(userPath(path), null, "not a symbolic link");
     }
 
     List<Entry> list(EntryPath path) throws IOException {
-        Place place = links.resolve(path, true);
-        EntryPath directory = place.path();
+        ResolvedPath resolved = links.resolve(path, true);
+        EntryPath directory = resolved.path();
         require(Use.LIST, directory);
-        Entry found = place.entry().orElseThrow(() -> new NoSuchFileException(shown(path)));
-        if (!EntryMode.isDirectory(found)) throw new FileSystemException(shown(path), null, "not a directory");
+        Entry found = resolved.entry().orElseThrow(() -> new NoSuchFileException(userPath(path)));
+        if (!EntryMode.isDirectory(found)) throw new FileSystemException(userPath(path), null, "not a directory");
         List<Entry> entries = new ArrayList<>();
         files.list(directory, NameRange.ALL, entry -> {
-            if (user.rights().allow(Use.SEE, directory.child(entry.getName()))) entries.add(entry);
+            if (user.permissions().allow(Use.SEE, directory.child(entry.getName()))) entries.add(entry);
             return true;
         });
         return open.addTo(directory, entries);
@@ -155,21 +155,21 @@ public final class SessionFiles {
      * @param mode the permissions for a new file; -1 for the default
      */
     TreeChannel open(EntryPath path, Set<? extends OpenOption> options, int mode) throws IOException {
-        Place place = links.resolve(path, true);
-        EntryPath at = place.path();
+        ResolvedPath resolved = links.resolve(path, true);
+        EntryPath at = resolved.path();
         boolean writes = options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND);
         require(writes ? Use.WRITE : Use.READ, at);
         // A write-only user may upload with a client that opens files read-write, but gets a write-only handle.
-        boolean reads = !writes || (options.contains(StandardOpenOption.READ) && user.rights().allow(Use.READ, at));
+        boolean reads = !writes || (options.contains(StandardOpenOption.READ) && user.permissions().allow(Use.READ, at));
         boolean isExclusive = options.contains(StandardOpenOption.CREATE_NEW);
-        Optional<Entry> found = place.entry();
-        if (found.isPresent() && isExclusive) throw new FileAlreadyExistsException(shown(path));
-        if (found.isEmpty() && !isExclusive && !options.contains(StandardOpenOption.CREATE)) throw new NoSuchFileException(shown(path));
-        if (found.filter(EntryMode::isDirectory).isPresent()) throw new FileSystemException(shown(path), null, "is a directory");
+        Optional<Entry> found = resolved.entry();
+        if (found.isPresent() && isExclusive) throw new FileAlreadyExistsException(userPath(path));
+        if (found.isEmpty() && !isExclusive && !options.contains(StandardOpenOption.CREATE)) throw new NoSuchFileException(userPath(path));
+        if (found.filter(EntryMode::isDirectory).isPresent()) throw new FileSystemException(userPath(path), null, "is a directory");
         if (found.filter(EntryContent::isEncryptedByGateway).isPresent()) {
-            throw new AccessDeniedException(shown(path), null, "encrypted by the S3 gateway and only readable through S3");
+            throw new AccessDeniedException(userPath(path), null, "encrypted by the S3 gateway and only readable through S3");
         }
-        requireDirectory(place);
+        requireDirectory(resolved);
         FuseAttributes attributes = newAttributes(mode < 0 ? FILE_MODE : mode & PERMISSIONS).build();
         // Reserve the name immediately, as an exclusive create requires.
         if (isExclusive) found = Optional.of(put(at, Entry.newBuilder().setName(at.name()).setAttributes(attributes).build(), true));
@@ -186,8 +186,8 @@ public final class SessionFiles {
         return new TreeChannel(handle, reads, writes, options.contains(StandardOpenOption.APPEND));
     }
 
-    private void requireDirectory(Place place) throws NoSuchFileException {
-        if (!place.hasDirectory()) throw new NoSuchFileException(shown(place.path().parent()));
+    private void requireDirectory(ResolvedPath resolved) throws NoSuchFileException {
+        if (!resolved.hasDirectory()) throw new NoSuchFileException(userPath(resolved.path().parent()));
     }
 
     private FuseAttributes.Builder newAttributes(int mode) {
@@ -199,47 +199,47 @@ public final class SessionFiles {
 
     private Entry put(EntryPath path, Entry entry, boolean isFile) throws IOException {
         return translated(path, () -> files.change(List.of(path), changes -> {
-            if (changes.find(path).isPresent()) throw new FileAlreadyExistsException(shown(path));
+            if (changes.find(path).isPresent()) throw new FileAlreadyExistsException(userPath(path));
             if (isFile || !path.isRoot()) changes.put(path, entry);
             return entry;
         }));
     }
 
-    void makeDirectory(EntryPath path, int mode) throws IOException {
-        Place place = links.resolve(path, false);
-        EntryPath at = place.path();
+    void createDirectory(EntryPath path, int mode) throws IOException {
+        ResolvedPath resolved = links.resolve(path, false);
+        EntryPath at = resolved.path();
         require(Use.MAKE_DIRECTORY, at);
-        requireDirectory(place);
+        requireDirectory(resolved);
         int bits = EntryMode.DIRECTORY | (mode < 0 ? DIRECTORY_MODE : mode & PERMISSIONS);
         put(at, Entry.newBuilder().setName(at.name()).setIsDirectory(true).setAttributes(newAttributes(bits)).build(), false);
     }
 
-    void makeLink(EntryPath path, String target) throws IOException {
-        Place place = links.resolve(path, false);
-        EntryPath at = place.path();
+    void createSymlink(EntryPath path, String target) throws IOException {
+        ResolvedPath resolved = links.resolve(path, false);
+        EntryPath at = resolved.path();
         require(Use.WRITE, at);
-        requireDirectory(place);
+        requireDirectory(resolved);
         put(at, Entry.newBuilder().setName(at.name())
                 .setAttributes(newAttributes(EntryMode.SYMLINK | 0777).setSymlinkTarget(target)).build(), true);
     }
 
     /** Creates a hard link. */
-    void makeHardLink(EntryPath path, EntryPath existing) throws IOException {
-        Place place = links.resolve(path, false);
-        EntryPath at = place.path();
+    void createHardLink(EntryPath path, EntryPath existing) throws IOException {
+        ResolvedPath resolved = links.resolve(path, false);
+        EntryPath at = resolved.path();
         EntryPath source = links.resolve(existing, false).path();
         require(Use.WRITE, at);
         require(Use.WRITE, source);
         requireNewPath(source, at);
-        requireDirectory(place);
+        requireDirectory(resolved);
         open.commitBelow(source);
         byte[] id = new byte[HARD_LINK_BYTES];
         random.nextBytes(id);
         id[HARD_LINK_BYTES - 1] = 1;
         translated(at, () -> files.change(List.of(source, at), changes -> {
-            Entry entry = changes.find(source).orElseThrow(() -> new NoSuchFileException(shown(existing)));
-            if (EntryMode.isDirectory(entry)) throw new FileSystemException(shown(existing), null, "is a directory");
-            if (changes.find(at).isPresent()) throw new FileAlreadyExistsException(shown(path));
+            Entry entry = changes.find(source).orElseThrow(() -> new NoSuchFileException(userPath(existing)));
+            if (EntryMode.isDirectory(entry)) throw new FileSystemException(userPath(existing), null, "is a directory");
+            if (changes.find(at).isPresent()) throw new FileAlreadyExistsException(userPath(path));
             Entry.Builder linked = entry.toBuilder().setHardLinkCounter(Math.max(1, entry.getHardLinkCounter()) + 1);
             if (entry.getHardLinkId().isEmpty()) linked.setHardLinkId(ByteString.copyFrom(id));
             changes.put(source, linked.build());
@@ -249,33 +249,33 @@ public final class SessionFiles {
     }
 
     void delete(EntryPath path) throws IOException {
-        Place place = links.resolve(path, false);
-        EntryPath at = place.path();
+        ResolvedPath resolved = links.resolve(path, false);
+        EntryPath at = resolved.path();
         require(Use.DELETE, at);
-        Entry entry = place.entry().orElseThrow(() -> new NoSuchFileException(shown(path)));
-        if (EntryMode.isDirectory(entry) && open.hasChangedBelow(at)) throw new DirectoryNotEmptyException(shown(path));
+        Entry entry = resolved.entry().orElseThrow(() -> new NoSuchFileException(userPath(path)));
+        if (EntryMode.isDirectory(entry) && open.hasChangedBelow(at)) throw new DirectoryNotEmptyException(userPath(path));
         open.delete(at, () -> translated(at, () -> files.change(List.of(at), changes -> {
-            if (EntryMode.isDirectory(entry) && !changes.isEmpty(at)) throw new DirectoryNotEmptyException(shown(path));
+            if (EntryMode.isDirectory(entry) && !changes.isEmpty(at)) throw new DirectoryNotEmptyException(userPath(path));
             changes.delete(at);
             return at;
         })));
     }
 
     void rename(EntryPath path, EntryPath newPath, boolean replaces) throws IOException {
-        Place source = links.resolve(path, false);
-        Place target = links.resolve(newPath, false);
+        ResolvedPath source = links.resolve(path, false);
+        ResolvedPath target = links.resolve(newPath, false);
         EntryPath from = source.path();
         EntryPath to = target.path();
-        if (!user.rights().allowTree(Use.DELETE, from)) throw denied(from);
+        if (!user.permissions().allowTree(Use.DELETE, from)) throw denied(from);
         require(Use.WRITE, to);
         requireNewPath(from, to);
         if (source.entry().filter(EntryMode::isDirectory).isPresent()) {
-            if (!user.rights().allowTree(Use.WRITE, to)) throw denied(to);
-            if (user.rights().isByFile(from) || user.rights().isByFile(to)) requireMovable(from, to);
+            if (!user.permissions().allowTree(Use.WRITE, to)) throw denied(to);
+            if (user.permissions().needsPerFileCheck(from) || user.permissions().needsPerFileCheck(to)) requireMovable(from, to);
         }
         if (from.equals(to)) return;
-        if (source.entry().isEmpty()) throw new NoSuchFileException(shown(path));
-        if (!replaces && target.entry().isPresent()) throw new FileAlreadyExistsException(shown(newPath));
+        if (source.entry().isEmpty()) throw new NoSuchFileException(userPath(path));
+        if (!replaces && target.entry().isPresent()) throw new FileAlreadyExistsException(userPath(newPath));
         requireDirectory(target);
         // Clients rename a file right after writing it, before the server has received the close.
         open.commitBelow(from);
@@ -291,7 +291,7 @@ public final class SessionFiles {
         require(Use.WRITE, at);
         if (open.change(at, change)) return;
         translated(at, () -> files.change(List.of(at), changes -> {
-            Entry entry = changes.find(at).orElseThrow(() -> new NoSuchFileException(shown(path)));
+            Entry entry = changes.find(at).orElseThrow(() -> new NoSuchFileException(userPath(path)));
             changes.put(at, entry.toBuilder().setAttributes(change.apply(entry.getAttributes().toBuilder())).build());
             return at;
         }));
@@ -321,8 +321,8 @@ public final class SessionFiles {
     private <T> T translated(EntryPath path, Work<T> work) throws IOException {
         try {
             return work.run();
-        } catch (FilerException refused) {
-            throw Refusals.translate(shown(path), refused);
+        } catch (FilerException rejected) {
+            throw SftpErrors.translate(userPath(path), rejected);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Resolves symbolic links. Targets are interpreted relative to the user's home directory, so no link can escape it. */
 record SymbolicLinks(EntryPath home, Lookup lookup) {
-    private static final int MOST = 32;
+    private static final int MAX_LINKS = 32;
 
     /** Finds an entry without following links. */
     @FunctionalInterface
@@ -29,37 +29,37 @@ record SymbolicLinks(EntryPath home, Lookup lookup) {
      * @param path the path without links; nonexistent components keep their names
      * @param hasDirectory whether the parent directory exists
      */
-    record Place(EntryPath path, Optional<Entry> entry, boolean hasDirectory) {}
+    record ResolvedPath(EntryPath path, Optional<Entry> entry, boolean hasDirectory) {}
 
     /**
      * Resolves a path.
      *
      * @param followsLast whether to follow a link in the last component too
      */
-    Place resolve(EntryPath path, boolean followsLast) throws IOException {
+    ResolvedPath resolve(EntryPath path, boolean followsLast) throws IOException {
         EntryPath at = path;
-        for (int followed = 0; followed < MOST; followed++) {
+        for (int followed = 0; followed < MAX_LINKS; followed++) {
             Optional<Entry> entry = lookup.find(at);
-            if (entry.isPresent() && !(followsLast && isLink(entry.get()))) return new Place(at, entry, true);
+            if (entry.isPresent() && !(followsLast && isLink(entry.get()))) return new ResolvedPath(at, entry, true);
             if (entry.isPresent()) {
                 at = target(at, entry.get());
                 continue;
             }
             if (at.parent().equals(home) || lookup.find(at.parent()).filter(EntryMode::isDirectory).isPresent()) {
-                return new Place(at, Optional.empty(), true);
+                return new ResolvedPath(at, Optional.empty(), true);
             }
-            Optional<EntryPath> other = behindDirectory(at);
-            if (other.isEmpty()) return new Place(at, Optional.empty(), false);
+            Optional<EntryPath> other = resolveAncestorLink(at);
+            if (other.isEmpty()) return new ResolvedPath(at, Optional.empty(), false);
             at = other.get();
         }
         throw new FileSystemLoopException(path.toString());
     }
 
     /** Resolves the first ancestor directory that is a link; returns empty if there is none. */
-    private Optional<EntryPath> behindDirectory(EntryPath path) throws IOException {
-        Deque<EntryPath> above = new ArrayDeque<>();
-        for (EntryPath at = path.parent(); at.isBelow(home); at = at.parent()) above.push(at);
-        for (EntryPath directory : above) {
+    private Optional<EntryPath> resolveAncestorLink(EntryPath path) throws IOException {
+        Deque<EntryPath> ancestors = new ArrayDeque<>();
+        for (EntryPath at = path.parent(); at.isBelow(home); at = at.parent()) ancestors.push(at);
+        for (EntryPath directory : ancestors) {
             Optional<Entry> entry = lookup.find(directory);
             if (entry.isEmpty()) return Optional.empty();
             if (isLink(entry.get())) return Optional.of(path.moved(directory, target(directory, entry.get())));

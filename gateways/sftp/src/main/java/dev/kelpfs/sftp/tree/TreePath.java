@@ -51,8 +51,8 @@ final class TreePath extends BasePath<TreePath, TreeFileSystem> {
     static EntryPath parse(String text) {
         try {
             return EntryPath.parse(text);
-        } catch (EntryPathException wrong) {
-            throw new InvalidPathException(text, String.valueOf(wrong.getMessage()));
+        } catch (EntryPathException invalid) {
+            throw new InvalidPathException(text, String.valueOf(invalid.getMessage()));
         }
     }
 }

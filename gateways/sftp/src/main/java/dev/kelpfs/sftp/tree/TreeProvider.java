@@ -98,17 +98,17 @@ final class TreeProvider extends FileSystemProvider {
 
     @Override
     public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
-        files(directory).makeDirectory(((TreePath) directory).entryPath(), mode(attributes));
+        files(directory).createDirectory(((TreePath) directory).entryPath(), mode(attributes));
     }
 
     @Override
     public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) throws IOException {
-        files(link).makeLink(((TreePath) link).entryPath(), target.toString());
+        files(link).createSymlink(((TreePath) link).entryPath(), target.toString());
     }
 
     @Override
     public void createLink(Path link, Path existing) throws IOException {
-        files(link).makeHardLink(((TreePath) link).entryPath(), ((TreePath) existing).entryPath());
+        files(link).createHardLink(((TreePath) link).entryPath(), ((TreePath) existing).entryPath());
     }
 
     @Override

@@ -9,4 +9,4 @@ import dev.kelpfs.entry.EntryPath;
  * @param uid the owner of the files that the user creates
  * @param gid the group of those files
  */
-public record SftpUser(String name, EntryPath home, int uid, int gid, FileRights rights) {}
+public record SftpUser(String name, EntryPath home, int uid, int gid, FilePermissions permissions) {}

@@ -68,8 +68,8 @@ public final class SftpUsers {
     public void reload() {
         try {
             file = source.read();
-        } catch (IOException | IllegalArgumentException wrong) {
-            LOG.error("cannot reload the users file; keeping the previous users: {}", wrong.getMessage());
+        } catch (IOException | IllegalArgumentException unusable) {
+            LOG.error("cannot reload the users file; keeping the previous users: {}", unusable.getMessage());
         }
     }
 
@@ -82,8 +82,8 @@ public final class SftpUsers {
         Optional<UsersFile.Account> account = file.find(name);
         if (account.isPresent()) return account.filter(found -> isPassword(found.password(), password)).map(this::user);
         if (byAccessKey(name, password).isEmpty()) return Optional.empty();
-        return Optional.of(new SftpUser(name, EntryPath.ROOT, 0, 0, new CurrentRights(() -> byAccessKey(name, password).map(
-                identity -> new IdentityRights(access, new Caller(identity, false, address, true, header -> Optional.empty()))))));
+        return Optional.of(new SftpUser(name, EntryPath.ROOT, 0, 0, new CurrentPermissions(() -> byAccessKey(name, password).map(
+                identity -> new IdentityPermissions(access, new Caller(identity, false, address, true, header -> Optional.empty()))))));
     }
 
     private Optional<Identity> byAccessKey(String id, String secret) {
@@ -95,7 +95,7 @@ public final class SftpUsers {
     private SftpUser user(UsersFile.Account account) {
         SftpUser user = account.user();
         return new SftpUser(user.name(), user.home(), user.uid(), user.gid(),
-                new CurrentRights(() -> file.find(user.name()).map(now -> now.user().rights())));
+                new CurrentPermissions(() -> file.find(user.name()).map(now -> now.user().permissions())));
     }
 
     /**

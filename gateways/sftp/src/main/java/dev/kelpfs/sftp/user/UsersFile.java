@@ -45,8 +45,8 @@ public final class UsersFile {
         ListValue.Builder list = ListValue.newBuilder();
         try {
             JsonFormat.parser().merge(json, list);
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new IllegalArgumentException("expected a JSON list of users: " + wrong.getMessage(), wrong);
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new IllegalArgumentException("expected a JSON list of users: " + invalid.getMessage(), invalid);
         }
         Map<String, Account> accounts = new HashMap<>();
         for (Value each : list.getValuesList()) {
@@ -68,10 +68,10 @@ public final class UsersFile {
             return new Account(
                     new SftpUser(
                             name, home.isEmpty() ? HOMES.child(name) : EntryPath.parse(home), (int) field(user, "Uid").getNumberValue(),
-                            (int) field(user, "Gid").getNumberValue(), PathRights.parse(permissions)),
+                            (int) field(user, "Gid").getNumberValue(), PathPermissions.parse(permissions)),
                     text(user, "Password"), texts(field(user, "PublicKeys")));
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException("user " + name + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException("user " + name + ": " + invalid.getMessage(), invalid);
         }
     }
 

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.sftp.user.FileRights.Use;
+import dev.kelpfs.sftp.user.FilePermissions.Use;
 import org.junit.jupiter.api.Test;
 
 class UsersFileTest {
     private static boolean allows(SftpUser user, Use use, String path) {
-        return user.rights().allow(use, EntryPath.parse(path));
+        return user.permissions().allow(use, EntryPath.parse(path));
     }
 
     @Test
-    void theDeepestDirectoryDecides() {
+    void mostSpecificDirectoryWins() {
         SftpUser user = UsersFile.parse("""
                 [{"Username": "u", "Password": "pw", "HomeDir": "/data/u", "Uid": 7, "Gid": 8,
                   "Permissions": {"/data/u": ["*"], "/data/u/inbox": ["write", "list"]}}]""").find("u").orElseThrow().user();
@@ -29,7 +29,7 @@ class UsersFileTest {
     }
 
     @Test
-    void keysOfTheClusterNeedAPermissionForEverything() {
+    void clusterCredentialsRequireFullPermission() {
         UsersFile users = UsersFile.parse("""
                 [{"Username": "a", "HomeDir": "/"}, {"Username": "b", "HomeDir": "/", "Permissions": {"/": ["read", "list"]}},
                  {"Username": "c", "HomeDir": "/", "Permissions": {"/": ["*"]}}, {"Username": "d"}]""");
@@ -42,13 +42,13 @@ class UsersFileTest {
 
     /** Covers moves and links of both single files and whole directory trees. */
     @Test
-    void aNewPathMakesNothingReadable() {
+    void moveOrLinkCannotGrantReadAccess() {
         UsersFile users = UsersFile.parse("""
                 [{"Username": "a", "HomeDir": "/"}, {"Username": "b", "HomeDir": "/", "Permissions": {"/": ["*"]}},
                  {"Username": "c", "HomeDir": "/d", "Permissions": {"/d": ["*"], "/d/in": ["write", "delete"]}}]""");
-        FileRights everywhere = users.find("a").orElseThrow().user().rights();
-        FileRights administrator = users.find("b").orElseThrow().user().rights();
-        FileRights home = users.find("c").orElseThrow().user().rights();
+        FilePermissions everywhere = users.find("a").orElseThrow().user().permissions();
+        FilePermissions administrator = users.find("b").orElseThrow().user().permissions();
+        FilePermissions home = users.find("c").orElseThrow().user().permissions();
 
         assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/etc"))).as("contains credentials").isFalse();
         assertThat(everywhere.allowNewPath(EntryPath.parse("/etc"), EntryPath.parse("/x"))).isFalse();
@@ -62,7 +62,7 @@ class UsersFileTest {
     }
 
     @Test
-    void aMistakeIsNamedWithItsUser() {
+    void errorIdentifiesUser() {
         assertThatThrownBy(() -> UsersFile.parse("""
                 [{"Username": "u", "Permissions": {"/": ["reed"]}}]""")).hasMessageContainingAll("user u", "reed", "readwrite");
         assertThatThrownBy(() -> UsersFile.parse("""

@@ -53,10 +53,10 @@ final class AmqpConnection implements BrokerConnection {
     static AmqpConnection connect(ConnectionFactory factory, List<Address> brokers, Route route) throws IOException {
         try {
             return new AmqpConnection(factory.newConnection(brokers, "kelp"), route);
-        } catch (TimeoutException silent) {
-            throw new IOException("AMQP handshake timed out", silent);
+        } catch (TimeoutException timeout) {
+            throw new IOException("AMQP handshake timed out", timeout);
         } catch (IOException failed) {
-            throw failed.getCause() instanceof ShutdownSignalException refused ? failure(refused)
+            throw failed.getCause() instanceof ShutdownSignalException rejected ? failure(rejected)
                     : new IOException(Reason.of(failed), failed);
         }
     }
@@ -73,13 +73,13 @@ final class AmqpConnection implements BrokerConnection {
             Sender sender = known == null ? open() : known;
             sender.channel.basicPublish(route.exchange, route.key, true, PROPERTIES, message);
             if (!sender.channel.waitForConfirms(CONFIRM_MILLIS)) throw new IOException("the broker could not store the message");
-            Return refused = sender.returned.get();
-            if (refused != null) {
-                throw new IOException("exchange \"" + route.exchange + "\" could not route the message to any queue: " + refused.getReplyCode() + " " + refused.getReplyText() + "; bind a queue to routing key \"" + route.key + "\"");
+            Return rejected = sender.returned.get();
+            if (rejected != null) {
+                throw new IOException("exchange \"" + route.exchange + "\" could not route the message to any queue: " + rejected.getReplyCode() + " " + rejected.getReplyText() + "; bind a queue to routing key \"" + route.key + "\"");
             }
             idle.addFirst(sender);
-        } catch (TimeoutException silent) {
-            throw new IOException("timed out waiting for the broker to confirm a message", silent);
+        } catch (TimeoutException timeout) {
+            throw new IOException("timed out waiting for the broker to confirm a message", timeout);
         } catch (ShutdownSignalException closed) {
             throw failure(closed);
         }

@@ -15,8 +15,8 @@ import java.util.List;
  * {@code virtual_host}, {@code username}, {@code password} and those in {@link BrokerSettings}.
  */
 public final class AmqpProvider implements MessageQueueProvider {
-    private static final int CONNECT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
-    private static final int ANSWER_MILLIS = (int) Duration.ofSeconds(10).toMillis();
+    private static final int CONNECT_TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
+    private static final int RESPONSE_TIMEOUT_MILLIS = (int) Duration.ofSeconds(10).toMillis();
 
     @Override
     public String section() {
@@ -41,9 +41,9 @@ public final class AmqpProvider implements MessageQueueProvider {
             factory.useSslProtocol(context);
             factory.enableHostnameVerification();
         });
-        factory.setConnectionTimeout(CONNECT_MILLIS);
-        factory.setHandshakeTimeout(ANSWER_MILLIS);
-        factory.setChannelRpcTimeout(ANSWER_MILLIS);
+        factory.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
+        factory.setHandshakeTimeout(RESPONSE_TIMEOUT_MILLIS);
+        factory.setChannelRpcTimeout(RESPONSE_TIMEOUT_MILLIS);
         // BrokerQueue handles reconnection.
         factory.setAutomaticRecoveryEnabled(false);
         factory.setThreadFactory(Thread.ofPlatform().daemon().name("kelp-amqp").factory());

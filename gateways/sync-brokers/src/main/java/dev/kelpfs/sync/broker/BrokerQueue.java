@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class BrokerQueue implements MessageQueue {
     /** This plus the confirm timeout must stay under one minute, after which another gateway may start sending. */
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
     private final String hosts;
     private final Connector connector;
@@ -48,7 +48,7 @@ final class BrokerQueue implements MessageQueue {
     @Override
     public void send(String key, String json) throws IOException {
         try {
-            BrokerConnection open = connection().get(CONNECT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            BrokerConnection open = connection().get(CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             try {
                 open.send(json.getBytes(StandardCharsets.UTF_8));
             } catch (IOException | RuntimeException failed) {
@@ -60,10 +60,10 @@ final class BrokerQueue implements MessageQueue {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a message");
-        } catch (TimeoutException silent) {
-            throw new IOException("timed out connecting to " + hosts, silent);
-        } catch (ExecutionException away) {
-            throw new IOException(hosts + " is unreachable: " + requireNonNull(away.getCause()).getMessage(), away);
+        } catch (TimeoutException timeout) {
+            throw new IOException("timed out connecting to " + hosts, timeout);
+        } catch (ExecutionException unreachable) {
+            throw new IOException(hosts + " is unreachable: " + requireNonNull(unreachable.getCause()).getMessage(), unreachable);
         }
     }
 
@@ -86,8 +86,8 @@ final class BrokerQueue implements MessageQueue {
     private void connect(CompletableFuture<BrokerConnection> result) {
         try {
             result.complete(connector.connect());
-        } catch (IOException away) {
-            result.completeExceptionally(away);
+        } catch (IOException unreachable) {
+            result.completeExceptionally(unreachable);
         } catch (InterruptedException | RuntimeException | LinkageError broken) {
             result.completeExceptionally(new IOException(broken.toString(), broken));
         }

@@ -19,8 +19,8 @@ import javax.net.ssl.SSLContext;
 record BrokerSettings(String section, Configuration configuration, TextFileReader files) {
     private static final String HOST = "(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9._-]+)(:[0-9]{1,5})?";
 
-    String text(String name, String otherwise) {
-        return configuration.text(key(name)).filter(value -> !value.isEmpty()).orElse(otherwise);
+    String text(String name, String defaultValue) {
+        return configuration.text(key(name)).filter(value -> !value.isEmpty()).orElse(defaultValue);
     }
 
     String required(String name) throws ConfigurationException {
@@ -59,8 +59,8 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
         variables.put(Configuration.variable("https.client.enabled"), "true");
         try {
             return Optional.of(new TlsSettings(Configuration.of(variables), files).outgoingHttp().tls().orElseThrow().context());
-        } catch (ConfigurationException wrong) {
-            throw new ConfigurationException("cannot load the certificates of " + section + ": " + wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new ConfigurationException("cannot load the certificates of " + section + ": " + invalid.getMessage(), invalid);
         }
     }
 }

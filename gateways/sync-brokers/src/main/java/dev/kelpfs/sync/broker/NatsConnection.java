@@ -19,7 +19,7 @@ import java.util.HexFormat;
  * that have no subscriber.
  */
 final class NatsConnection implements BrokerConnection {
-    private static final Duration CONFIRM_LIMIT = Duration.ofSeconds(20);
+    private static final Duration ACK_TIMEOUT = Duration.ofSeconds(20);
 
     private final Connection connection;
     private final JetStream stream;
@@ -42,7 +42,7 @@ final class NatsConnection implements BrokerConnection {
 
     private NatsConnection(Connection connection, String subject) throws IOException {
         this.connection = connection;
-        this.stream = connection.jetStream(JetStreamOptions.builder().requestTimeout(CONFIRM_LIMIT).build());
+        this.stream = connection.jetStream(JetStreamOptions.builder().requestTimeout(ACK_TIMEOUT).build());
         this.subject = subject;
     }
 
@@ -50,8 +50,8 @@ final class NatsConnection implements BrokerConnection {
         Problems problems = new Problems();
         try {
             return new NatsConnection(Nats.connect(options.errorListener(problems).build()), subject);
-        } catch (IOException away) {
-            throw new IOException(problems.last.isEmpty() ? away.getMessage() : problems.last, away);
+        } catch (IOException unreachable) {
+            throw new IOException(problems.last.isEmpty() ? unreachable.getMessage() : problems.last, unreachable);
         }
     }
 
@@ -65,10 +65,10 @@ final class NatsConnection implements BrokerConnection {
         try {
             // The stream deduplicates by message ID, which covers retries after an unknown outcome.
             stream.publish(subject, message, PublishOptions.builder().messageId(id(message)).build());
-        } catch (JetStreamApiException refused) {
-            throw new IOException("the stream rejected the message: " + refused.getErrorDescription(), refused);
-        } catch (IllegalStateException gone) {
-            throw new IOException("lost the connection to the broker: " + gone.getMessage(), gone);
+        } catch (JetStreamApiException rejected) {
+            throw new IOException("the stream rejected the message: " + rejected.getErrorDescription(), rejected);
+        } catch (IllegalStateException disconnected) {
+            throw new IOException("lost the connection to the broker: " + disconnected.getMessage(), disconnected);
         } catch (IOException failed) {
             if (!String.valueOf(failed.getMessage()).contains("No Responders")) throw failed;
             throw new IOException(

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
  * {@code password}. The other settings are those in {@link BrokerSettings}.
  */
 public final class NatsProvider implements MessageQueueProvider {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     @Override
     public String section() {
@@ -39,7 +39,7 @@ public final class NatsProvider implements MessageQueueProvider {
     private static Options.Builder options(BrokerSettings settings, List<String> hosts, Optional<SSLContext> tls) {
         Options.Builder options = new Options.Builder()
                 .servers(hosts.stream().map(host -> "nats://" + host).toArray(String[]::new))
-                .connectionName("kelp").connectionTimeout(CONNECT_LIMIT)
+                .connectionName("kelp").connectionTimeout(CONNECT_TIMEOUT)
                 // BrokerQueue handles reconnection. Discovered servers are ignored because no operator has allowed
                 // them.
                 .noReconnect().ignoreDiscoveredServers();

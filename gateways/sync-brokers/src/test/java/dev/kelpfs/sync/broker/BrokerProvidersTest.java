@@ -29,7 +29,7 @@ class BrokerProvidersTest {
     private static final Map<String, String> TEXTS = Map.of(
             "ca.crt", AUTHORITY.certificate(), "broker.crt", BROKER.certificate(), "broker.key", BROKER.key());
     private static final TextFileReader FILES = file -> Optional.ofNullable(TEXTS.get(file.toString()));
-    private static final Map<String, Map<String, String>> GOOD = Map.of("nats", Map.of("subject", "s"), "amqp", Map.of("exchange", "e"));
+    private static final Map<String, Map<String, String>> VALID_SETTINGS = Map.of("nats", Map.of("subject", "s"), "amqp", Map.of("exchange", "e"));
 
     private static MessageQueue open(String kind, Map<String, String> settings) throws ConfigurationException {
         Map<String, String> variables = new HashMap<>();
@@ -38,32 +38,32 @@ class BrokerProvidersTest {
     }
 
     private static Map<String, String> with(String kind, String... more) {
-        Map<String, String> settings = new HashMap<>(GOOD.get(kind));
+        Map<String, String> settings = new HashMap<>(VALID_SETTINGS.get(kind));
         settings.put("hosts", "localhost:1");
         for (int i = 0; i < more.length; i += 2) settings.put(more[i], more[i + 1]);
         return settings;
     }
 
-    private static void refused(String kind, String message, String... settings) {
+    private static void assertRejected(String kind, String message, String... settings) {
         assertThatThrownBy(() -> open(kind, with(kind, settings)).close()).as(message).hasMessageContaining(message)
                 .hasMessageNotContaining("secret");
     }
 
     @Test
-    void wrongSettingsAreNamed() {
-        refused("nats", "notification.nats.subject must be a dot-separated name", "subject", "all.*");
-        refused("amqp", "set notification.amqp.exchange", "exchange", "");
-        for (String kind : GOOD.keySet()) {
-            refused(kind, kind + ".hosts is missing", "hosts", "");
-            refused(kind, kind + ".hosts must be a list such as broker1", "hosts", "localhost:1,user:secret@localhost");
-            refused(kind, kind + ".tls_enabled is not true", "tls_ca_cert", "ca.crt");
-            refused(kind, "away.crt", "tls_enabled", "true", "tls_ca_cert", "away.crt");
+    void reportsInvalidSettings() {
+        assertRejected("nats", "notification.nats.subject must be a dot-separated name", "subject", "all.*");
+        assertRejected("amqp", "set notification.amqp.exchange", "exchange", "");
+        for (String kind : VALID_SETTINGS.keySet()) {
+            assertRejected(kind, kind + ".hosts is missing", "hosts", "");
+            assertRejected(kind, kind + ".hosts must be a list such as broker1", "hosts", "localhost:1,user:secret@localhost");
+            assertRejected(kind, kind + ".tls_enabled is not true", "tls_ca_cert", "ca.crt");
+            assertRejected(kind, "away.crt", "tls_enabled", "true", "tls_ca_cert", "away.crt");
         }
     }
 
     @Test
-    void aBrokerThatIsAwayIsNamed() throws Exception {
-        for (String kind : GOOD.keySet()) {
+    void reportsUnreachableBroker() throws Exception {
+        for (String kind : VALID_SETTINGS.keySet()) {
             try (MessageQueue queue = open(kind, with(kind))) {
                 assertThatThrownBy(() -> queue.send("k", "{}")).hasMessageStartingWith("localhost:1 is unreachable: ")
                         .hasMessageContaining("refused");
@@ -72,19 +72,19 @@ class BrokerProvidersTest {
     }
 
     @Test
-    void onlyABrokerWithItsOwnCertificateGetsTheLogin() throws Exception {
+    void verifiesHostnameBeforeSendingCredentials() throws Exception {
         Map<String, String> greetings = Map.of(
                 "nats", "INFO {\"server_id\":\"N\",\"version\":\"2.12.0\",\"headers\":true,\"tls_required\":true,\"max_payload\":1000}\r\n",
                 "amqp", "");
         for (String kind : greetings.keySet()) {
             // Listen on all addresses; the certificate is valid only for 127.0.0.1.
             try (ServerSocket socket = new ServerSocket(0)) {
-                BlockingQueue<String> said = broker(socket, greetings.get(kind));
+                BlockingQueue<String> received = broker(socket, greetings.get(kind));
                 String[] tls = {"tls_enabled", "true", "tls_ca_cert", "ca.crt", "hosts", "127.0.0.2:" + socket.getLocalPort()};
                 try (MessageQueue queue = open(kind, with(kind, tls))) {
                     assertThatThrownBy(() -> queue.send("k", "{}")).as(kind).hasMessageContaining("127.0.0.2 found");
                 }
-                assertThat(said.take()).as(kind).isEmpty();
+                assertThat(received.take()).as(kind).isEmpty();
                 tls[5] = tls[5].replace(".2:", ".1:");
                 try (MessageQueue queue = open(kind, with(kind, tls))) {
                     Thread.ofVirtual().start(() -> {
@@ -94,7 +94,7 @@ class BrokerProvidersTest {
                             // The fake broker never responds.
                         }
                     });
-                    assertThat(said.take()).isEqualTo(kind.equals("nats") ? "CONN" : "AMQP");
+                    assertThat(received.take()).isEqualTo(kind.equals("nats") ? "CONN" : "AMQP");
                 }
             }
         }
@@ -109,18 +109,18 @@ class BrokerProvidersTest {
         Map<String, String> settings = Map.of(
                 Configuration.variable("https.s3.cert"), "broker.crt", Configuration.variable("https.s3.key"), "broker.key");
         SSLContext context = new TlsSettings(Configuration.of(settings), FILES).server("s3").http().orElseThrow().context();
-        BlockingQueue<String> said = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         Thread.ofVirtual().start(() -> {
             while (!socket.isClosed()) {
                 try (Socket client = socket.accept()) {
                     client.getOutputStream().write(greeting.getBytes(StandardCharsets.US_ASCII));
                     Socket secure = context.getSocketFactory().createSocket(client, null, false);
-                    said.add(new String(secure.getInputStream().readNBytes(4), StandardCharsets.US_ASCII));
+                    received.add(new String(secure.getInputStream().readNBytes(4), StandardCharsets.US_ASCII));
                 } catch (IOException gone) {
-                    said.add("");
+                    received.add("");
                 }
             }
         });
-        return said;
+        return received;
     }
 }

@@ -20,19 +20,19 @@ class BrokerQueueTest {
         private final Queue<String> stored = new ConcurrentLinkedQueue<>();
         private final AtomicInteger connections = new AtomicInteger();
         private final CountDownLatch closed = new CountDownLatch(1);
-        private volatile boolean isAway;
+        private volatile boolean isDown;
         private volatile boolean isFull;
 
         @Override
         public BrokerConnection connect() throws IOException {
-            if (isAway) throw new IOException("connection refused");
+            if (isDown) throw new IOException("connection refused");
             connections.incrementAndGet();
             return new BrokerConnection() {
                 private volatile boolean isClosed;
 
                 @Override
                 public boolean isOpen() {
-                    return !isClosed && !isAway;
+                    return !isClosed && !isDown;
                 }
 
                 @Override
@@ -51,15 +51,15 @@ class BrokerQueueTest {
     }
 
     @Test
-    void aBrokerThatWasAwayGetsWhatIsSentAgain() throws Exception {
+    void reconnectsAfterBrokerOutage() throws Exception {
         Broker broker = new Broker();
         try (BrokerQueue queue = new BrokerQueue("b:1", broker)) {
             queue.send("k", "1");
             queue.send("k", "2");
             assertThat(broker.connections).hasValue(1);
-            broker.isAway = true;
+            broker.isDown = true;
             assertThatThrownBy(() -> queue.send("k", "3")).hasMessage("b:1 is unreachable: connection refused");
-            broker.isAway = false;
+            broker.isDown = false;
             broker.isFull = true;
             assertThatThrownBy(() -> queue.send("k", "3")).hasMessage("not stored");
             broker.isFull = false;
@@ -70,7 +70,7 @@ class BrokerQueueTest {
     }
 
     @Test
-    void allSendersShareAConnection() throws Exception {
+    void sendersShareOneConnection() throws Exception {
         Broker broker = new Broker();
         try (BrokerQueue queue = new BrokerQueue("b:1", broker)) {
             List<Thread> senders = new ArrayList<>();
@@ -90,7 +90,7 @@ class BrokerQueueTest {
     }
 
     @Test
-    void aConnectionThatComesAfterTheEndIsClosed() throws Exception {
+    void closesConnectionEstablishedAfterClose() throws Exception {
         Broker broker = new Broker();
         CountDownLatch isConnecting = new CountDownLatch(1);
         CountDownLatch mayConnect = new CountDownLatch(1);

@@ -43,14 +43,14 @@ public final class KafkaProvider implements QueueProvider {
      * Creates a Kafka client with this module's class loader as the context class loader. The client loads its classes
      * through that loader, and the main application's does not have them. The client's threads inherit it.
      */
-    static <T> T withClasses(Supplier<T> client) {
+    static <T> T withModuleClassLoader(Supplier<T> client) {
         Thread thread = Thread.currentThread();
-        ClassLoader usual = thread.getContextClassLoader();
+        ClassLoader previous = thread.getContextClassLoader();
         thread.setContextClassLoader(KafkaProvider.class.getClassLoader());
         try {
             return client.get();
         } finally {
-            thread.setContextClassLoader(usual);
+            thread.setContextClassLoader(previous);
         }
     }
 
@@ -70,9 +70,9 @@ public final class KafkaProvider implements QueueProvider {
         if (isEncrypted) encryption(configuration, settings);
         try {
             String topic = required("topic", configuration.text(SECTION + ".topic", ""));
-            return withClasses(() -> client.apply(topic, settings));
-        } catch (KafkaException refused) {
-            throw new ConfigurationException(SECTION + ": " + refused.getMessage(), refused);
+            return withModuleClassLoader(() -> client.apply(topic, settings));
+        } catch (KafkaException invalid) {
+            throw new ConfigurationException(SECTION + ": " + invalid.getMessage(), invalid);
         }
     }
 

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KafkaQueue implements NotificationQueue, MessageQueue {
     private static final int PARALLEL = 256;
-    private static final Duration DELIVERY_LIMIT = Duration.ofSeconds(30);
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final String topic;
     private final Map<String, Object> settings;
@@ -45,9 +45,9 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
     KafkaQueue(String topic, Map<String, String> settings) {
         this.topic = topic;
         Map<String, Object> all = new HashMap<>(settings);
-        all.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) DELIVERY_LIMIT.toMillis());
-        all.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) DELIVERY_LIMIT.toMillis() / 2);
-        all.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, DELIVERY_LIMIT.toMillis());
+        all.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) DELIVERY_TIMEOUT.toMillis());
+        all.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) DELIVERY_TIMEOUT.toMillis() / 2);
+        all.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, DELIVERY_TIMEOUT.toMillis());
         all.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
         all.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         new ProducerConfig(all);
@@ -65,7 +65,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
     }
 
     private synchronized KafkaProducer<String, byte[]> producer() {
-        if (producer == null) producer = KafkaProvider.withClasses(() -> new KafkaProducer<>(settings));
+        if (producer == null) producer = KafkaProvider.withModuleClassLoader(() -> new KafkaProducer<>(settings));
         return producer;
     }
 
@@ -82,12 +82,12 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
     private void send(String key, byte[] value) throws IOException {
         try {
             producer().send(new ProducerRecord<>(topic, key, value))
-                    .get(2 * DELIVERY_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(2 * DELIVERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a change");
-        } catch (TimeoutException silent) {
-            throw new IOException("timed out sending to topic " + topic, silent);
+        } catch (TimeoutException timeout) {
+            throw new IOException("timed out sending to topic " + topic, timeout);
         } catch (ExecutionException failed) {
             throw failure(key, failed.getCause() == null ? failed : failed.getCause());
         } catch (KafkaException failed) {
@@ -101,7 +101,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
      */
     private IOException failure(String key, Throwable cause) {
         if (cause instanceof RecordTooLargeException) {
-            return new RefusedException("topic " + topic + " rejected the change to " + key + ": " + cause.getMessage());
+            return new RejectedException("topic " + topic + " rejected the change to " + key + ": " + cause.getMessage());
         }
         Throwable root = cause;
         while (root.getCause() != null) root = root.getCause();
@@ -111,6 +111,6 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
     /** Closes the producer. Unsent changes are sent after the next startup. */
     @Override
     public synchronized void close() {
-        if (producer != null) producer.close(CLOSE_LIMIT);
+        if (producer != null) producer.close(CLOSE_TIMEOUT);
     }
 }

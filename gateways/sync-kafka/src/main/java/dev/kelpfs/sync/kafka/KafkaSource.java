@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /** Consumes the changes that {@link KafkaQueue} published to a topic. Kafka stores each reader's offsets. */
 final class KafkaSource implements ChangeQueue {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSource.class);
-    private static final Duration WAIT = Duration.ofSeconds(1);
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_CHANGES = 500;
 
     private final String topic;
@@ -67,21 +67,21 @@ final class KafkaSource implements ChangeQueue {
     public List<Change> next() throws IOException {
         List<Change> changes = new ArrayList<>();
         try {
-            for (ConsumerRecord<String, byte[]> message : consumer.poll(WAIT)) change(message).ifPresent(changes::add);
-            if (changes.isEmpty()) awaitResponse();
+            for (ConsumerRecord<String, byte[]> message : consumer.poll(POLL_TIMEOUT)) change(message).ifPresent(changes::add);
+            if (changes.isEmpty()) probeBrokers();
             return changes;
         } catch (InterruptException | WakeupException closing) {
             throw new InterruptedIOException("interrupted while waiting for changes");
-        } catch (KafkaException away) {
-            throw new IOException("cannot read " + name() + ": " + away.getMessage(), away);
+        } catch (KafkaException unreachable) {
+            throw new IOException("cannot read " + name() + ": " + unreachable.getMessage(), unreachable);
         }
     }
 
     /** Probes the brokers, because an outage otherwise looks like an empty topic. */
-    private void awaitResponse() {
+    private void probeBrokers() {
         Set<TopicPartition> partitions = consumer.assignment();
-        if (partitions.isEmpty()) consumer.listTopics(ANSWER_LIMIT);
-        else consumer.endOffsets(partitions, ANSWER_LIMIT);
+        if (partitions.isEmpty()) consumer.listTopics(PROBE_TIMEOUT);
+        else consumer.endOffsets(partitions, PROBE_TIMEOUT);
     }
 
     private Optional<Change> change(ConsumerRecord<String, byte[]> message) {
@@ -101,13 +101,13 @@ final class KafkaSource implements ChangeQueue {
     }
 
     @Override
-    public void confirm() throws IOException {
+    public void acknowledge() throws IOException {
         try {
             consumer.commitSync();
         } catch (InterruptException | WakeupException closing) {
             throw new InterruptedIOException("interrupted while committing offsets");
-        } catch (KafkaException away) {
-            throw new IOException("failed to commit offsets for " + name() + ": " + away.getMessage(), away);
+        } catch (KafkaException unreachable) {
+            throw new IOException("failed to commit offsets for " + name() + ": " + unreachable.getMessage(), unreachable);
         }
     }
 

@@ -51,7 +51,7 @@ final class KafkaBroker implements AutoCloseable {
                 .replace("CLIENTS", String.valueOf(ports.http()))
                 .replace("127.0.0.1:CONTROLLER", "127.0.0.1:" + ports.grpc()).replace("DIRECTORY", directory.toString()));
         try (ManagedProcess format = run("format", "kafka.tools.StorageTool", "format", "-t", "AAAAAAAAAAAAAAAAAAAAAQ", "-c")) {
-            Await.until("the log directory is formatted", Await.LONGEST, () -> !format.isAlive());
+            Await.until("the log directory is formatted", Await.MAX_TIMEOUT, () -> !format.isAlive());
         }
         this.process = start();
     }
@@ -71,7 +71,7 @@ final class KafkaBroker implements AutoCloseable {
 
     private ManagedProcess start() throws InterruptedException {
         ManagedProcess started = run("broker", "kafka.Kafka");
-        started.awaitUntil("Kafka accepts connections", Await.LONGEST, () -> {
+        started.awaitUntil("Kafka accepts connections", Await.MAX_TIMEOUT, () -> {
             try (Socket socket = new Socket("127.0.0.1", ports.http())) {
                 return socket.isConnected();
             }
@@ -87,7 +87,7 @@ final class KafkaBroker implements AutoCloseable {
         process.kill();
     }
 
-    void startAgain() throws InterruptedException {
+    void restart() throws InterruptedException {
         process = start();
     }
 

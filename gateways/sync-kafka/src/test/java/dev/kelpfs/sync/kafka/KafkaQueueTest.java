@@ -46,7 +46,7 @@ class KafkaQueueTest {
     }
 
     @Test
-    void settingsThatWouldNotTakeEffectAreRefused() {
+    void rejectsInvalidSettings() {
         assertThatThrownBy(() -> queue(Map.of("TOPIC", "t"))).hasMessageContaining("notification.kafka.hosts is missing");
         assertThatThrownBy(() -> queue(Map.of("HOSTS", "localhost:1"))).hasMessageContaining("notification.kafka.topic is missing");
         assertThatThrownBy(() -> queue(Map.of("HOSTS", "localhost:1", "TOPIC", "t", "SASL_ENABLED", "true", "SASL_MECHANISM", "OTHER")))
@@ -56,31 +56,31 @@ class KafkaQueueTest {
     }
 
     @Test
-    void changesComeThroughATopicAlsoWhenTheBrokerWasAway(TestDirectory directory) throws Exception {
+    void deliversChangesAcrossBrokerRestart(TestDirectory directory) throws Exception {
         try (KafkaBroker broker = KafkaBroker.start(directory.path());
                 NotificationQueue queue = queue(login(broker, KafkaBroker.PASSWORD))) {
-            Await.until("the first change is accepted", Await.LONGEST, () -> isTaken(queue, "first"));
-            try (NotificationQueue stranger = queue(login(broker, "wrong"))) {
-                assertThatThrownBy(() -> stranger.send(created("refused"))).isInstanceOf(IOException.class);
+            Await.until("the first change is accepted", Await.MAX_TIMEOUT, () -> trySend(queue, "first"));
+            try (NotificationQueue unauthorized = queue(login(broker, "wrong"))) {
+                assertThatThrownBy(() -> unauthorized.send(created("refused"))).isInstanceOf(IOException.class);
             }
-            sendsOtherMessages(broker);
+            assertSendsGenericMessages(broker);
             broker.kill();
-            assertThat(isTaken(queue, "lost")).isFalse();
-            broker.startAgain();
-            Await.until("the broker accepts changes again", Await.LONGEST, () -> isTaken(queue, "second"));
+            assertThat(trySend(queue, "lost")).isFalse();
+            broker.restart();
+            Await.until("the broker accepts changes again", Await.MAX_TIMEOUT, () -> trySend(queue, "second"));
 
             assertThat(read(broker, "/a/second")).containsSubsequence("/a/first", "/a/second").doesNotContain("/a/refused");
-            Await.until("the third change is accepted", Await.LONGEST, () -> isTaken(queue, "third"));
+            Await.until("the third change is accepted", Await.MAX_TIMEOUT, () -> trySend(queue, "third"));
             assertThat(read(broker, "/a/third")).as("only uncommitted changes are redelivered").containsOnly("/a/third");
         }
     }
 
     /** Sends and reads back a generic message, such as a bucket event. */
-    private static void sendsOtherMessages(KafkaBroker broker) throws Exception {
+    private static void assertSendsGenericMessages(KafkaBroker broker) throws Exception {
         Map<String, String> settings = new HashMap<>(login(broker, KafkaBroker.PASSWORD));
         settings.put("TOPIC", "events");
         try (MessageQueue events = NotificationSettings.openMessages("kafka", configuration(settings), file -> Optional.empty())) {
-            Await.until("the message is accepted", Await.LONGEST, () -> {
+            Await.until("the message is accepted", Await.MAX_TIMEOUT, () -> {
                 events.send("photos/a", "{}");
                 return true;
             });
@@ -94,7 +94,7 @@ class KafkaQueueTest {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(reader, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("events"));
             List<String> read = new ArrayList<>();
-            Await.until("the message is read", Await.LONGEST, () -> {
+            Await.until("the message is read", Await.MAX_TIMEOUT, () -> {
                 consumer.poll(Duration.ofSeconds(1)).forEach(message -> read.add(message.key() + " " + message.value()));
                 return !read.isEmpty();
             });
@@ -115,20 +115,20 @@ class KafkaQueueTest {
     private static List<String> read(KafkaBroker broker, String last) throws Exception {
         List<String> paths = new ArrayList<>();
         try (ChangeQueue source = NotificationSettings.openSource(configuration(login(broker, KafkaBroker.PASSWORD)), "reader")) {
-            Await.until("the change to " + last + " is read", Await.LONGEST, () -> {
+            Await.until("the change to " + last + " is read", Await.MAX_TIMEOUT, () -> {
                 for (Change change : source.next()) paths.addAll(change.paths());
                 return paths.contains(last);
             });
-            source.confirm();
+            source.acknowledge();
         }
         return paths;
     }
 
-    private static boolean isTaken(NotificationQueue queue, String name) {
+    private static boolean trySend(NotificationQueue queue, String name) {
         try {
             queue.send(created(name));
             return true;
-        } catch (IOException away) {
+        } catch (IOException unavailable) {
             return false;
         }
     }

@@ -44,7 +44,7 @@ public final class Backup implements AutoCloseable {
      */
     public record Options(
             String directory, List<String> excluded, Predicate<String> isExcluded, boolean appliesDeletions, Optional<ZoneId> zone,
-            long bytesPerSecond, Optional<Instant> from, boolean beginsAnew) {
+            long bytesPerSecond, Optional<Instant> from, boolean startsFresh) {
         public Options {
             excluded = List.copyOf(excluded);
         }
@@ -67,7 +67,7 @@ public final class Backup implements AutoCloseable {
             FilerClient filer, Sink sink, Options options, InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
         sink.check();
         Scope scope = scope(filer, options);
-        OffsetStore offsets = new OffsetStore(filer, offsetKey(filer, scope.directory(), sink, options.beginsAnew, random));
+        OffsetStore offsets = new OffsetStore(filer, offsetKey(filer, scope.directory(), sink, options.startsFresh, random));
         if (options.from.isPresent()) offsets.setOffset(EpochNanos.of(options.from.get()));
         return new Backup(ChangeFollower.start(
                 new ChangeFollower.Options(
@@ -107,11 +107,11 @@ public final class Backup implements AutoCloseable {
     }
 
     /** Returns the key of the stored offset, which combines the sink's address with the ID stored in the sink. */
-    private static ByteString offsetKey(FilerClient filer, String directory, Sink sink, boolean beginsAnew, RandomGenerator random)
+    private static ByteString offsetKey(FilerClient filer, String directory, Sink sink, boolean startsFresh, RandomGenerator random)
             throws IOException {
         ByteString address = offsetKey(directory, sink);
         boolean isKnown = !filer.value(address).isEmpty();
-        String id = sink.id(isKnown && !beginsAnew, random);
+        String id = sink.id(isKnown && !startsFresh, random);
         if (id.isEmpty()) return address;
         if (!isKnown) filer.putValue(address, ByteString.copyFromUtf8(id));
         return address.concat(ByteString.copyFromUtf8(" " + id));

@@ -26,7 +26,7 @@ final class BackupTarget implements ChangeTarget {
     private final long startNanos;
     private final VersionedObjects versions;
     /** Striped locks for versioned objects. */
-    private final Object[] objects = new Object[64];
+    private final Object[] objectLocks = new Object[64];
 
     /**
      * Creates a target.
@@ -43,7 +43,7 @@ final class BackupTarget implements ChangeTarget {
         this.rate = rate;
         this.startNanos = startNanos;
         this.versions = new VersionedObjects(source, scope.buckets());
-        Arrays.setAll(objects, i -> new Object());
+        Arrays.setAll(objectLocks, i -> new Object());
     }
 
     @Override
@@ -57,7 +57,7 @@ final class BackupTarget implements ChangeTarget {
     public void apply(Change change) throws IOException {
         boolean hasVersions = false;
         for (String path : change.paths()) {
-            Optional<String> object = versions.objectOf(path, change.isOfDirectory());
+            Optional<String> object = versions.objectOf(path, change.isDirectory());
             if (object.isPresent()) putLatest(object.get(), false);
             hasVersions |= object.isPresent();
         }
@@ -71,7 +71,7 @@ final class BackupTarget implements ChangeTarget {
      * @param isFirstCopy whether the sink may already have it
      */
     private void putLatest(String object, boolean isFirstCopy) throws IOException {
-        synchronized (objects[Math.floorMod(object.hashCode(), objects.length)]) {
+        synchronized (objectLocks[Math.floorMod(object.hashCode(), objectLocks.length)]) {
             Optional<Entry> latest = versions.latest(object);
             Located located = new Located(object, latest.orElse(Entry.getDefaultInstance()));
             Optional<String> path = path(located);
@@ -83,30 +83,30 @@ final class BackupTarget implements ChangeTarget {
 
     private void applyPlain(Change change) throws IOException {
         if (change.after().isPresent()) {
-            Located wanted = change.after().get();
+            Located located = change.after().get();
             // For a change from before startup, copy the current entry, because the old data may already be deleted.
-            Optional<Entry> entry = change.timeNanos() < startNanos ? source.find(wanted.path()) : Optional.of(wanted.entry());
-            if (entry.isPresent()) put(new Located(wanted.path(), entry.get()));
+            Optional<Entry> entry = change.timeNanos() < startNanos ? source.find(located.path()) : Optional.of(located.entry());
+            if (entry.isPresent()) put(new Located(located.path(), entry.get()));
         }
         if (!appliesDeletions || change.before().isEmpty()) return;
         Located before = change.before().get();
-        boolean isGone = change.after().isEmpty() || change.isRename();
+        boolean isRemoved = change.after().isEmpty() || change.isRename();
         // The file was deleted, but the directory of the same name still has entries.
-        boolean isEmptied = !isGone && hasContent(before.entry()) && !hasContent(change.after().get().entry());
-        if (isGone || isEmptied) delete(change, before, isGone);
+        boolean isEmptied = !isRemoved && hasContent(before.entry()) && !hasContent(change.after().get().entry());
+        if (isRemoved || isEmptied) delete(change, before, isRemoved);
     }
 
     @Override
-    public void copy(Located wanted) throws IOException {
-        Optional<String> object = versions.objectOf(wanted.path(), wanted.entry().getIsDirectory());
+    public void copy(Located located) throws IOException {
+        Optional<String> object = versions.objectOf(located.path(), located.entry().getIsDirectory());
         if (object.isPresent()) {
-            if (VersionedObjects.isFolder(wanted.path(), object.get())) putLatest(object.get(), true);
+            if (VersionedObjects.isFolder(located.path(), object.get())) putLatest(object.get(), true);
             return;
         }
-        Optional<String> path = path(wanted);
+        Optional<String> path = path(located);
         if (path.isEmpty()) return;
-        boolean isThere = hasContent(wanted.entry()) && sink.has(path.get(), wanted.entry());
-        if (!isThere) put(wanted);
+        boolean isBackedUp = hasContent(located.entry()) && sink.has(path.get(), located.entry());
+        if (!isBackedUp) put(located);
     }
 
     /**
@@ -115,35 +115,35 @@ final class BackupTarget implements ChangeTarget {
      * not count toward its size.
      */
     private static boolean hasContent(Entry entry) {
-        boolean isInside = !entry.getContent().isEmpty() && entry.getAttributes().getFileSize() > 0;
-        return !entry.getIsDirectory() || entry.getChunksCount() > 0 || isInside;
+        boolean hasInlineContent = !entry.getContent().isEmpty() && entry.getAttributes().getFileSize() > 0;
+        return !entry.getIsDirectory() || entry.getChunksCount() > 0 || hasInlineContent;
     }
 
     private Optional<String> path(Located entry) {
         return paths.of(entry.path().substring(scope.prefix().length()), entry.entry());
     }
 
-    private void put(Located wanted) throws IOException {
-        Entry entry = wanted.entry();
-        Optional<String> path = path(wanted);
+    private void put(Located located) throws IOException {
+        Entry entry = located.entry();
+        Optional<String> path = path(located);
         if (path.isEmpty()) return;
-        if (entry.getIsDirectory()) sink.makeDirectory(path.get(), entry);
+        if (entry.getIsDirectory()) sink.createDirectory(path.get(), entry);
         if (!hasContent(entry)) return;
         if (!entry.getAttributes().getSymlinkTarget().isEmpty()) {
-            throw new IOException(wanted.path() + " is a symbolic link, which a file backup cannot store");
+            throw new IOException(located.path() + " is a symbolic link, which a file backup cannot store");
         }
         if (EntryContent.isEncryptedByGateway(entry)) {
-            throw new IOException(wanted.path() + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
+            throw new IOException(located.path() + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
         }
         sink.put(path.get(), entry, (offset, length) -> rate.limit(source.data().open(entry, offset, length)));
     }
 
-    private void delete(Change change, Located gone, boolean withDirectory) throws IOException {
-        Optional<String> path = path(gone);
+    private void delete(Change change, Located deleted, boolean withDirectory) throws IOException {
+        Optional<String> path = path(deleted);
         if (path.isEmpty() || paths.areDated()) return;
         // The file may have been recreated since this old deletion.
-        if (change.timeNanos() < startNanos && source.find(gone.path()).isPresent()) return;
-        if (hasContent(gone.entry())) sink.delete(path.get(), false);
-        if (withDirectory && gone.entry().getIsDirectory()) sink.delete(path.get(), true);
+        if (change.timeNanos() < startNanos && source.find(deleted.path()).isPresent()) return;
+        if (hasContent(deleted.entry())) sink.delete(path.get(), false);
+        if (withDirectory && deleted.entry().getIsDirectory()) sink.delete(path.get(), true);
     }
 }

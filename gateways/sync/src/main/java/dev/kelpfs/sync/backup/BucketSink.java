@@ -53,7 +53,7 @@ final class BucketSink implements Sink {
             // List a prefix that matches no object, to keep the response small.
             storage.list(bucket, prefix + ".kelp-check", object -> { });
         } catch (StorageUnavailableException failed) {
-            if (failed.isRefusal()) throw failed;
+            if (failed.isRejection()) throw failed;
         }
     }
 
@@ -74,7 +74,7 @@ final class BucketSink implements Sink {
     }
 
     @Override
-    public void makeDirectory(String path, Entry entry) {
+    public void createDirectory(String path, Entry entry) {
         // Directories are implicit in the keys.
     }
 

@@ -21,9 +21,9 @@ import java.util.random.RandomGenerator;
  */
 public final class LocalSink implements Sink {
     /** Prefix of incomplete files. Those left by a crashed process can safely be removed. */
-    private static final String TEMPORARY = ".seaweedfs-tmp-";
-    private static final String ID = ".kelp-backup-";
-    private static final int PIECE_BYTES = 1 << 16;
+    private static final String TEMP_PREFIX = ".seaweedfs-tmp-";
+    private static final String ID_PREFIX = ".kelp-backup-";
+    private static final int BUFFER_BYTES = 1 << 16;
     private static final int OTHERS_WRITE = 0002;
 
     private final Disk disk;
@@ -52,21 +52,21 @@ public final class LocalSink implements Sink {
 
     /** Returns whether a path is a backup's ID marker, which a restored backup can contain. */
     static boolean isId(String path) {
-        return path.startsWith(ID);
+        return path.startsWith(ID_PREFIX);
     }
 
     @Override
     public String id(boolean isExpected, RandomGenerator random) throws IOException {
         List<String> names = disk.exists(root) ? disk.list(root) : List.of();
         for (String name : names) {
-            if (isId(name)) return name.substring(ID.length());
+            if (isId(name)) return name.substring(ID_PREFIX.length());
         }
         if (isExpected && names.isEmpty()) {
             throw new IOException(root + " is empty, but the filer has a record of a backup there;" + " check that its disk is mounted. If this is a different directory or the backup was deleted," + " add -initialSnapshot to copy all files");
         }
         String id = HexFormat.of().toHexDigits(random.nextLong());
         disk.createDirectories(root);
-        disk.open(root.resolve(ID + id), Open.CREATE_NEW).close();
+        disk.open(root.resolve(ID_PREFIX + id), Open.CREATE_NEW).close();
         disk.syncDirectory(root);
         return id;
     }
@@ -85,7 +85,7 @@ public final class LocalSink implements Sink {
         if (directory == null) throw new IOException("\"" + target + "\" is not a file path");
         if (disk.isDirectory(target)) throw new IOException(target + " is a directory and cannot be replaced by a file");
         disk.createDirectories(directory);
-        Path temporary = directory.resolve(TEMPORARY + counter.incrementAndGet());
+        Path temporary = directory.resolve(TEMP_PREFIX + counter.incrementAndGet());
         disk.delete(temporary);
         boolean isComplete = false;
         try {
@@ -106,10 +106,10 @@ public final class LocalSink implements Sink {
     }
 
     private static void copy(InputStream content, DiskFile file) throws IOException {
-        byte[] piece = new byte[PIECE_BYTES];
+        byte[] buffer = new byte[BUFFER_BYTES];
         long written = 0;
-        for (int read = content.readNBytes(piece, 0, piece.length); read > 0; read = content.readNBytes(piece, 0, piece.length)) {
-            file.write(ByteBuffer.wrap(piece, 0, read), written);
+        for (int read = content.readNBytes(buffer, 0, buffer.length); read > 0; read = content.readNBytes(buffer, 0, buffer.length)) {
+            file.write(ByteBuffer.wrap(buffer, 0, read), written);
             written += read;
         }
     }
@@ -119,12 +119,12 @@ public final class LocalSink implements Sink {
      *
      * @param ownerBits the bits that this process's user needs for later changes and for a restore
      */
-    private static int permissions(Entry entry, int own) {
-        return (entry.getAttributes().getFileMode() & 0777) | own;
+    private static int permissions(Entry entry, int ownerBits) {
+        return (entry.getAttributes().getFileMode() & 0777) | ownerBits;
     }
 
     @Override
-    public void makeDirectory(String path, Entry entry) throws IOException {
+    public void createDirectory(String path, Entry entry) throws IOException {
         Path directory = root.resolve(path);
         disk.createDirectories(directory);
         // Anyone who can write there could plant a symlink and redirect this process's writes.

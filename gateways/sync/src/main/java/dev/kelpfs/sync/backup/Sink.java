@@ -64,7 +64,7 @@ public interface Sink extends AutoCloseable {
     void put(String path, Entry entry, Content content) throws IOException;
 
     /** Creates a directory or updates it to the entry's permissions, if the destination has directories. */
-    void makeDirectory(String path, Entry entry) throws IOException;
+    void createDirectory(String path, Entry entry) throws IOException;
 
     /** Deletes a file or an empty directory. Does nothing if it is missing or is a non-empty directory. */
     void delete(String path, boolean isDirectory) throws IOException;

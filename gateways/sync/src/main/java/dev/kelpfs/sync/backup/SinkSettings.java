@@ -29,8 +29,8 @@ public final class SinkSettings {
                             "directory"))
             .flatMap(List::stream).toList();
 
-    private static final List<String> BUILT = List.of("local", "local_incremental", "s3", "azure", "google_cloud_storage");
-    private static final List<String> NOT_BUILT = List.of("filer", "backblaze");
+    private static final List<String> SUPPORTED = List.of("local", "local_incremental", "s3", "azure", "google_cloud_storage");
+    private static final List<String> UNSUPPORTED = List.of("filer", "backblaze");
 
     private SinkSettings() {}
 
@@ -48,13 +48,13 @@ public final class SinkSettings {
      * @throws ConfigurationException unless exactly one sink is enabled, and it is supported and fully configured
      */
     public static Chosen choose(Configuration configuration, Disk disk, TextFileReader files) throws ConfigurationException {
-        List<String> enabled = Stream.concat(BUILT.stream(), NOT_BUILT.stream())
-                .filter(name -> isOn(configuration, name)).toList();
+        List<String> enabled = Stream.concat(SUPPORTED.stream(), UNSUPPORTED.stream())
+                .filter(name -> isEnabled(configuration, name)).toList();
         if (enabled.size() != 1) {
             throw new ConfigurationException("replication.toml must enable exactly one sink, such as [sink.local], but enables " + (enabled.isEmpty() ? "none" : String.join(", ", enabled)) + "; run weed scaffold -config=replication for an example");
         }
         String section = "sink." + enabled.getFirst();
-        if (NOT_BUILT.contains(enabled.getFirst())) {
+        if (UNSUPPORTED.contains(enabled.getFirst())) {
             throw new ConfigurationException(section + " is enabled but not supported in this release; " + (section.equals("sink.filer") ? "use weed filer.sync to replicate to another cluster" : "use sink.s3 to write to Backblaze"));
         }
         boolean isDated = configuration.flag(section + ".is_incremental", false);
@@ -66,9 +66,9 @@ public final class SinkSettings {
         }, isDated);
     }
 
-    private static String required(String key, String what, Configuration configuration) throws ConfigurationException {
+    private static String required(String key, String description, Configuration configuration) throws ConfigurationException {
         String value = configuration.text(key, "");
-        if (value.isEmpty()) throw new ConfigurationException(key + " is missing; set it to " + what + " that receives the backup");
+        if (value.isEmpty()) throw new ConfigurationException(key + " is missing; set it to " + description + " that receives the backup");
         return value;
     }
 
@@ -108,12 +108,12 @@ public final class SinkSettings {
         try {
             RemoteStorage opened = RemoteStorages.open(storage.setName(section).build(), EndpointPolicy.ANY);
             return new BucketSink(name, opened, bucket, configuration.text(section + ".directory", ""));
-        } catch (IOException wrong) {
-            throw new ConfigurationException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (IOException invalid) {
+            throw new ConfigurationException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
-    private static boolean isOn(Configuration configuration, String name) {
+    private static boolean isEnabled(Configuration configuration, String name) {
         String text = configuration.text("sink." + name + ".enabled", "");
         return !text.isEmpty() && !text.equalsIgnoreCase("false") && !text.equals("0");
     }

@@ -55,7 +55,7 @@ final class ChunkReplicator implements AutoCloseable {
     }
 
     /** A file's chunks at the target. Those in {@code newChunks} are not yet referenced by an entry. */
-    record Copied(List<FileChunk> chunks, List<FileChunk> isNew) {}
+    record Copied(List<FileChunk> chunks, List<FileChunk> newChunks) {}
 
     /**
      * Copies the chunks that the target lacks.
@@ -69,18 +69,18 @@ final class ChunkReplicator implements AutoCloseable {
         if (chunks.isEmpty()) return new Copied(List.of(), List.of());
         ChunkStore from = source.data().chunks(path);
         ChunkStore to = target.data().chunks(path);
-        List<FileChunk> wanted = new ChunkManifests(from).resolve(chunks, 0, Long.MAX_VALUE);
-        List<FileChunk> there = present.isEmpty() ? present : new ChunkManifests(to).resolve(present, 0, Long.MAX_VALUE);
+        List<FileChunk> sourceChunks = new ChunkManifests(from).resolve(chunks, 0, Long.MAX_VALUE);
+        List<FileChunk> targetChunks = present.isEmpty() ? present : new ChunkManifests(to).resolve(present, 0, Long.MAX_VALUE);
         Map<String, FileChunk> byId = new HashMap<>();
         Map<String, FileChunk> bySourceId = new HashMap<>();
-        for (FileChunk chunk : there) {
+        for (FileChunk chunk : targetChunks) {
             byId.put(EntryComparison.id(chunk), chunk);
             bySourceId.put(EntryComparison.sourceId(chunk), chunk);
         }
-        FileChunk[] result = new FileChunk[wanted.size()];
+        FileChunk[] result = new FileChunk[sourceChunks.size()];
         Map<Integer, Future<FileChunk>> copies = new LinkedHashMap<>();
         for (int i = 0; i < result.length; i++) {
-            FileChunk chunk = wanted.get(i);
+            FileChunk chunk = sourceChunks.get(i);
             // Either chunk may be a copy of the other.
             FileChunk known = bySourceId.getOrDefault(EntryComparison.id(chunk), byId.get(EntryComparison.sourceId(chunk)));
             if (known != null && known.getSize() == chunk.getSize()) {
@@ -89,8 +89,8 @@ final class ChunkReplicator implements AutoCloseable {
                 copies.put(i, threads.submit(() -> copy(chunk, from, to)));
             }
         }
-        List<FileChunk> isNew = await(copies, result, to);
-        return new Copied(List.of(result), isNew);
+        List<FileChunk> newChunks = await(copies, result, to);
+        return new Copied(List.of(result), newChunks);
     }
 
     private static List<FileChunk> await(Map<Integer, Future<FileChunk>> copies, FileChunk[] result, ChunkStore to) throws IOException {
@@ -141,27 +141,27 @@ final class ChunkReplicator implements AutoCloseable {
 
     private static FileChunk copyNow(FileId id, FileChunk chunk, ChunkStore from, ChunkStore to) throws IOException {
         byte[] stored = new byte[0];
-        int most = (int) chunk.getSize() + SLACK_BYTES;
+        int maxBytes = (int) chunk.getSize() + SLACK_BYTES;
         if (chunk.getSize() > 0) {
-            try (InputStream in = from.open(id, 0, most)) {
-                stored = in.readNBytes(most);
+            try (InputStream in = from.open(id, 0, maxBytes)) {
+                stored = in.readNBytes(maxBytes);
             }
         }
         boolean isEncrypted = !chunk.getCipherKey().isEmpty();
         if (!isEncrypted && stored.length != chunk.getSize()) {
             throw new IOException("chunk " + id + " has " + stored.length + " bytes at the source, but its entry records " + chunk.getSize());
         }
-        boolean isPacked = chunk.getIsCompressed() && !isEncrypted;
-        FileId copy = to.put(new StoredForm(isPacked ? gzip(stored) : stored, isPacked, false), Placement.DEFAULT);
+        boolean isGzipped = chunk.getIsCompressed() && !isEncrypted;
+        FileId copy = to.put(new StoredForm(isGzipped ? gzip(stored) : stored, isGzipped, false), Placement.DEFAULT);
         return chunk.toBuilder().clearFid().clearSourceFid().setFileId(copy.toString()).setSourceFileId(id.toString()).build();
     }
 
     private static byte[] gzip(byte[] content) throws IOException {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream(content.length / 2 + SLACK_BYTES);
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream(content.length / 2 + SLACK_BYTES);
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(content);
         }
-        return packed.toByteArray();
+        return compressed.toByteArray();
     }
 
     @Override

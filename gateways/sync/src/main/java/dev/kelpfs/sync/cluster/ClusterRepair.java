@@ -50,7 +50,7 @@ public final class ClusterRepair implements AutoCloseable {
      *
      * @param target applies them to the other cluster
      */
-    private record Source(Scope scope, LocalChanges changes, ChunkReplicator copies, ChangeTarget target) {}
+    private record Source(Scope scope, LocalChanges changes, ChunkReplicator replicator, ChangeTarget target) {}
 
     private final Source fromA;
     private final Optional<Source> fromB;
@@ -74,12 +74,12 @@ public final class ClusterRepair implements AutoCloseable {
      * @param failed called, from any thread, with the path and cause of each item that could not be repaired
      */
     public static ClusterRepair open(
-            Side a, Side b, boolean isBothWays, List<Item> items, Limits limits, InstantSource clock, Ticker ticker,
+            Side a, Side b, boolean isBidirectional, List<Item> items, Limits limits, InstantSource clock, Ticker ticker,
             BiConsumer<String, IOException> failed) throws IOException, InterruptedException {
-        GetFilerConfigurationResponse ofA = a.filer().configuration();
-        GetFilerConfigurationResponse ofB = b.filer().configuration();
-        Scope scopeA = ClusterSync.scope(a, ofA);
-        Scope scopeB = ClusterSync.scope(b, ofB);
+        GetFilerConfigurationResponse configA = a.filer().configuration();
+        GetFilerConfigurationResponse configB = b.filer().configuration();
+        Scope scopeA = ClusterSync.scope(a, configA);
+        Scope scopeB = ClusterSync.scope(b, configB);
         Set<String> pathsOfA = new HashSet<>();
         Set<String> pathsOfB = new HashSet<>();
         for (Item item : items) {
@@ -87,29 +87,29 @@ public final class ClusterRepair implements AutoCloseable {
             pathsOfB.add(scopeA.pathBelow(b.directory(), item.path));
         }
         // In one-way mode, B's own changes are irrelevant, so its log is not read.
-        LocalChanges changesOfA = new LocalChanges(a.filer(), scopeA.prefix(), ofB.getSignature(), 0, pathsOfA::contains);
+        LocalChanges changesOfA = new LocalChanges(a.filer(), scopeA.prefix(), configB.getSignature(), 0, pathsOfA::contains);
         LocalChanges changesOfB = new LocalChanges(
-                b.filer(), scopeB.prefix(), ofA.getSignature(), isBothWays ? 0 : b.filer().latestChangeNanos(), pathsOfB::contains);
+                b.filer(), scopeB.prefix(), configA.getSignature(), isBidirectional ? 0 : b.filer().latestChangeNanos(), pathsOfB::contains);
         changesOfA.refresh();
         changesOfB.refresh();
         long now = ClusterSync.nanos(clock.instant());
         Direction toB = new Direction(
-                a.name() + " -> " + b.name(), scopeA, scopeB, ofA.getSignature(), ofB.getSignature(), b.appliesDeletions());
+                a.name() + " -> " + b.name(), scopeA, scopeB, configA.getSignature(), configB.getSignature(), b.appliesDeletions());
         Direction toA = new Direction(
-                b.name() + " -> " + a.name(), scopeB, scopeA, ofB.getSignature(), ofA.getSignature(), a.appliesDeletions());
+                b.name() + " -> " + a.name(), scopeB, scopeA, configB.getSignature(), configA.getSignature(), a.appliesDeletions());
         Source fromA = source(toB, a, b, changesOfA, changesOfB, limits, now, ticker);
-        Optional<Source> fromB = isBothWays
+        Optional<Source> fromB = isBidirectional
                 ? Optional.of(source(toA, b, a, changesOfB, changesOfA, limits, now, ticker)) : Optional.empty();
         return new ClusterRepair(fromA, fromB, limits.changes(), now, failed);
     }
 
     private static Source source(
-            Direction direction, Side from, Side to, LocalChanges ofSource, LocalChanges ofTarget, Limits limits, long now, Ticker ticker) {
-        ChunkReplicator copies =
+            Direction direction, Side from, Side to, LocalChanges sourceChanges, LocalChanges targetChanges, Limits limits, long now, Ticker ticker) {
+        ChunkReplicator replicator =
                 new ChunkReplicator(from.filer(), to.filer(), limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker));
         return new Source(
-                direction.scope(), ofSource, copies, new ClusterTarget(
-                        direction, from.filer(), to.filer(), ofTarget, copies, now, ticker));
+                direction.scope(), sourceChanges, replicator, new ClusterTarget(
+                        direction, from.filer(), to.filer(), targetChanges, replicator, now, ticker));
     }
 
     /** Repairs the given paths, in which each directory must precede its contents. */
@@ -164,9 +164,9 @@ public final class ClusterRepair implements AutoCloseable {
         if (b >= a) fromB.target.apply(change(b, pathOfB, item.b, item.a));
     }
 
-    private static Change change(long timeNanos, String path, Optional<Entry> here, Optional<Entry> there) {
-        if (here.isPresent()) return changed(timeNanos, path, here.get());
-        return new Change(timeNanos, Optional.of(new Located(path, there.orElseThrow())), Optional.empty(), List.of());
+    private static Change change(long timeNanos, String path, Optional<Entry> sourceEntry, Optional<Entry> targetEntry) {
+        if (sourceEntry.isPresent()) return changed(timeNanos, path, sourceEntry.get());
+        return new Change(timeNanos, Optional.of(new Located(path, targetEntry.orElseThrow())), Optional.empty(), List.of());
     }
 
     private static Change changed(long timeNanos, String path, Entry entry) {
@@ -176,7 +176,7 @@ public final class ClusterRepair implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        fromA.copies.close();
-        fromB.ifPresent(source -> source.copies.close());
+        fromA.replicator.close();
+        fromB.ifPresent(source -> source.replicator.close());
     }
 }

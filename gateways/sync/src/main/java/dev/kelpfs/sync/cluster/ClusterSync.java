@@ -54,7 +54,7 @@ public final class ClusterSync implements AutoCloseable {
     public record Limits(int changes, int chunks, long bytesPerSecond) {}
 
     /** One running direction. */
-    private record Running(ChangeFollower follower, ChunkReplicator copies) {}
+    private record Running(ChangeFollower follower, ChunkReplicator replicator) {}
 
     private final List<Running> directions = new ArrayList<>();
 
@@ -67,18 +67,18 @@ public final class ClusterSync implements AutoCloseable {
      * @throws IOException if a filer does not respond or both belong to the same cluster
      */
     public static ClusterSync start(
-            Side a, Side b, boolean isBothWays, Limits limits, InstantSource clock, Ticker ticker, RandomGenerator random)
+            Side a, Side b, boolean isBidirectional, Limits limits, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
-        GetFilerConfigurationResponse ofA = a.filer.configuration();
-        GetFilerConfigurationResponse ofB = b.filer.configuration();
-        if (ofA.getSignature() == ofB.getSignature()) {
+        GetFilerConfigurationResponse configA = a.filer.configuration();
+        GetFilerConfigurationResponse configB = b.filer.configuration();
+        if (configA.getSignature() == configB.getSignature()) {
             throw new IOException(a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
         }
         ClusterSync sync = new ClusterSync();
         boolean isStarted = false;
         try {
-            sync.follow(a, ofA, b, ofB, limits, clock, ticker, random);
-            if (isBothWays) sync.follow(b, ofB, a, ofA, limits, clock, ticker, random);
+            sync.follow(a, configA, b, configB, limits, clock, ticker, random);
+            if (isBidirectional) sync.follow(b, configB, a, configA, limits, clock, ticker, random);
             isStarted = true;
             return sync;
         } finally {
@@ -87,25 +87,25 @@ public final class ClusterSync implements AutoCloseable {
     }
 
     private void follow(
-            Side from, GetFilerConfigurationResponse ofSource, Side to, GetFilerConfigurationResponse ofTarget, Limits limits,
+            Side from, GetFilerConfigurationResponse sourceConfig, Side to, GetFilerConfigurationResponse targetConfig, Limits limits,
             InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
-        Scope scope = scope(from, ofSource);
+        Scope scope = scope(from, sourceConfig);
         String name = from.name + " -> " + to.name;
         Direction direction = new Direction(
-                name, scope, scope(to, ofTarget), ofSource.getSignature(), ofTarget.getSignature(), to.appliesDeletions);
-        OffsetStore offsets = new OffsetStore(to.filer, offsetKey(from.directory, ofSource.getSignature()));
+                name, scope, scope(to, targetConfig), sourceConfig.getSignature(), targetConfig.getSignature(), to.appliesDeletions);
+        OffsetStore offsets = new OffsetStore(to.filer, offsetKey(from.directory, sourceConfig.getSignature()));
         if (from.from.isPresent()) offsets.setOffset(nanos(from.from.get()));
         long earliest = offsets.earliestNanos();
         LocalChanges localChanges = new LocalChanges(
-                to.filer, new Scope(to.directory, List.of(), "/").prefix(), ofSource.getSignature(),
+                to.filer, new Scope(to.directory, List.of(), "/").prefix(), sourceConfig.getSignature(),
                 earliest == 0 ? offsets.firstCopyNanos("target", to.filer) : earliest, path -> true);
-        ChunkReplicator copies = new ChunkReplicator(from.filer, to.filer, limits.chunks, new ByteRate(limits.bytesPerSecond, ticker));
+        ChunkReplicator replicator = new ChunkReplicator(from.filer, to.filer, limits.chunks, new ByteRate(limits.bytesPerSecond, ticker));
         ClusterTarget target = new ClusterTarget(
-                direction, from.filer, to.filer, localChanges, copies, nanos(clock.instant()), ticker);
+                direction, from.filer, to.filer, localChanges, replicator, nanos(clock.instant()), ticker);
         ChangeFollower.Options options = new ChangeFollower.Options(
                 from.name, to.name, "syncFrom_" + from.name + "_To_" + to.name, random.nextInt(1, Integer.MAX_VALUE), scope,
-                ofTarget.getSignature(), limits.changes);
-        directions.add(new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), copies));
+                targetConfig.getSignature(), limits.changes);
+        directions.add(new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), replicator));
     }
 
     /** Returns the scope that is followed on one side. */
@@ -139,7 +139,7 @@ public final class ClusterSync implements AutoCloseable {
     public void close() {
         for (Running each : directions) {
             each.follower.close();
-            each.copies.close();
+            each.replicator.close();
         }
     }
 }

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterTarget implements ChangeTarget {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTarget.class);
-    private static final int ATTEMPTS = 20;
+    private static final int MAX_ATTEMPTS = 20;
     private static final Set<Reason> OUTAGE = EnumSet.of(Reason.UNREACHABLE, Reason.OUTCOME_UNKNOWN);
     private static final Set<Reason> CHANGED = EnumSet.of(Reason.ALREADY_EXISTS, Reason.PRECONDITION_FAILED);
 
@@ -46,7 +46,7 @@ final class ClusterTarget implements ChangeTarget {
     private final FilerClient source;
     private final FilerClient target;
     private final LocalChanges localChanges;
-    private final ChunkReplicator copies;
+    private final ChunkReplicator replicator;
     private final TargetBuckets buckets;
     private final ServerKeyFile serverKey;
     private final long startNanos;
@@ -57,13 +57,13 @@ final class ClusterTarget implements ChangeTarget {
      * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
      */
     ClusterTarget(
-            Direction direction, FilerClient source, FilerClient target, LocalChanges localChanges, ChunkReplicator copies,
+            Direction direction, FilerClient source, FilerClient target, LocalChanges localChanges, ChunkReplicator replicator,
             long startNanos, Ticker ticker) {
         this.direction = direction;
         this.source = source;
         this.target = target;
         this.localChanges = localChanges;
-        this.copies = copies;
+        this.replicator = replicator;
         this.buckets = new TargetBuckets(direction, source, target, ticker);
         this.serverKey = new ServerKeyFile(direction, source, target);
         this.startNanos = startNanos;
@@ -86,7 +86,7 @@ final class ClusterTarget implements ChangeTarget {
                 move(change, change.before().orElseThrow(), change.after().orElseThrow());
             } else if (change.after().isPresent()) {
                 Located after = change.after().get();
-                put(change, after, there -> isApplicable(change, after, there));
+                put(change, after, existing -> isApplicable(change, after, existing));
             } else if (direction.appliesDeletions()) {
                 delete(change, change.before().orElseThrow());
             }
@@ -101,15 +101,15 @@ final class ClusterTarget implements ChangeTarget {
      * wins. Paths that the target has changed since the copy started are left to their own events.
      */
     @Override
-    public void copy(Located wanted) throws IOException {
-        Change change = new Change(startNanos, Optional.empty(), Optional.of(wanted), List.of());
+    public void copy(Located incoming) throws IOException {
+        Change change = new Change(startNanos, Optional.empty(), Optional.of(incoming), List.of());
         try {
-            put(change, wanted, there -> {
+            put(change, incoming, existing -> {
                 localChanges.refresh();
-                if (localChanges.latest(direction.targetPath(wanted.path())).isPresent()) return false;
-                return there.isEmpty() || ConflictRule.wins(
-                        modifiedNanos(wanted.entry()), direction.sourceSignature(),
-                        modifiedNanos(there.get()), direction.targetSignature());
+                if (localChanges.latest(direction.targetPath(incoming.path())).isPresent()) return false;
+                return existing.isEmpty() || ConflictRule.wins(
+                        modifiedNanos(incoming.entry()), direction.sourceSignature(),
+                        modifiedNanos(existing.get()), direction.targetSignature());
             });
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -124,19 +124,19 @@ final class ClusterTarget implements ChangeTarget {
 
     private void move(Change change, Located before, Located after) throws IOException, InterruptedException {
         if (!direction.appliesDeletions()) {
-            put(change, after, there -> isApplicable(change, after, there));
+            put(change, after, existing -> isApplicable(change, after, existing));
             return;
         }
         if (before.entry().getIsDirectory()) {
-            put(change, after, there -> isApplicable(change, after, there));
+            put(change, after, existing -> isApplicable(change, after, existing));
             if (!deleteDirectory(change, before.path())) throw new NotYetException();
         } else if (!rename(change, before, after)) {
-            put(change, after, there -> isApplicable(change, after, there));
+            put(change, after, existing -> isApplicable(change, after, existing));
             delete(change, before);
         }
         // A renamed directory's entries are moved one by one; the last one also removes the old directory.
-        for (String above = parent(before.path()); isBelowRoot(above) && source.find(above).isEmpty(); above = parent(above)) {
-            if (!deleteDirectory(change, above)) return;
+        for (String ancestor = parent(before.path()); isBelowRoot(ancestor) && source.find(ancestor).isEmpty(); ancestor = parent(ancestor)) {
+            if (!deleteDirectory(change, ancestor)) return;
         }
     }
 
@@ -157,8 +157,8 @@ final class ClusterTarget implements ChangeTarget {
     private boolean rename(Change change, Located before, Located after) throws IOException, InterruptedException {
         String oldPath = direction.targetPath(before.path());
         String newPath = direction.targetPath(after.path());
-        Optional<Entry> there = target.find(oldPath);
-        if (there.isEmpty() || !EntryComparison.isCopy(before.entry(), there.get()) || target.find(newPath).isPresent()) return false;
+        Optional<Entry> existing = target.find(oldPath);
+        if (existing.isEmpty() || !EntryComparison.isCopy(before.entry(), existing.get()) || target.find(newPath).isPresent()) return false;
         localChanges.refresh();
         if (isOverruled(change, after.path())) return false;
         EntryName from = EntryName.of(oldPath);
@@ -169,8 +169,8 @@ final class ClusterTarget implements ChangeTarget {
                     .setNewDirectory(to.directory()).setNewName(to.name())
                     .addAllSignatures(direction.signatures(change)).build());
             return true;
-        } catch (FilerException refused) {
-            if (isOutage(refused)) throw refused;
+        } catch (FilerException rejected) {
+            if (isOutage(rejected)) throw rejected;
             return false;
         }
     }
@@ -178,100 +178,100 @@ final class ClusterTarget implements ChangeTarget {
     /** Decides whether a source entry replaces the entry at the target. */
     @FunctionalInterface
     private interface Decision {
-        boolean replaces(Optional<Entry> there) throws IOException, InterruptedException;
+        boolean replaces(Optional<Entry> existing) throws IOException, InterruptedException;
     }
 
     /** Copies an entry to the target if the decision is to replace the existing one. */
-    private void put(Change change, Located wanted, Decision decision) throws IOException, InterruptedException {
-        String path = direction.targetPath(wanted.path());
+    private void put(Change change, Located incoming, Decision decision) throws IOException, InterruptedException {
+        String path = direction.targetPath(incoming.path());
         List<FileChunk> unused = new ArrayList<>();
         // Most changes are new files, so skip the lookup: the create request fails if the path exists.
-        boolean looksUp = change.before().isPresent() || wanted.entry().getIsDirectory();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Optional<Entry> there = looksUp || attempt > 0 ? target.find(path) : Optional.empty();
-            boolean isDone = isDone(wanted.entry(), there, change);
-            if (isDone || !decision.replaces(there)) {
-                if (!isDone) serverKey.stays(path, wanted.entry());
-                copies.discard(path, unused);
+        boolean looksUp = change.before().isPresent() || incoming.entry().getIsDirectory();
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<Entry> existing = looksUp || attempt > 0 ? target.find(path) : Optional.empty();
+            boolean isDone = isDone(incoming.entry(), existing, change);
+            if (isDone || !decision.replaces(existing)) {
+                if (!isDone) serverKey.onTargetWins(path, incoming.entry());
+                replicator.discard(path, unused);
                 return;
             }
-            serverKey.require(wanted);
-            buckets.prepare(change, wanted);
-            serverKey.goes(path, there);
-            List<FileChunk> present = new ArrayList<>(there.map(Entry::getChunksList).orElse(List.of()));
+            serverKey.require(incoming);
+            buckets.prepare(change, incoming);
+            serverKey.beforeOverwrite(path, existing);
+            List<FileChunk> present = new ArrayList<>(existing.map(Entry::getChunksList).orElse(List.of()));
             present.addAll(unused);
-            Copied copied = copies.copy(path, wanted.entry().getChunksList(), present);
-            unused.addAll(copied.isNew());
-            Entry entry = wanted.entry().toBuilder()
+            Copied copied = replicator.copy(path, incoming.entry().getChunksList(), present);
+            unused.addAll(copied.newChunks());
+            Entry entry = incoming.entry().toBuilder()
                     .setName(EntryName.of(path).name()).clearChunks().addAllChunks(copied.chunks()).build();
             try {
-                target.create(request(change, path, entry, there));
+                target.create(request(change, path, entry, existing));
                 return;
-            } catch (FilerException refused) {
-                if (CHANGED.contains(refused.reason())) continue;
+            } catch (FilerException rejected) {
+                if (CHANGED.contains(rejected.reason())) continue;
                 // If the response was lost, the entry may have been created and use these chunks.
-                if (refused.changedNothing()) copies.discard(path, unused);
-                throw refused;
+                if (rejected.changedNothing()) replicator.discard(path, unused);
+                throw rejected;
             }
         }
-        copies.discard(path, unused);
-        throw new IOException(path + " changed " + ATTEMPTS + " times at the target while it was being written");
+        replicator.discard(path, unused);
+        throw new IOException(path + " changed " + MAX_ATTEMPTS + " times at the target while it was being written");
     }
 
-    private static boolean isDone(Entry wanted, Optional<Entry> there, Change change) {
-        if (there.isEmpty()) return false;
+    private static boolean isDone(Entry incoming, Optional<Entry> existing, Change change) {
+        if (existing.isEmpty()) return false;
         // Do not recreate an existing directory, which would undo attribute changes. The exception is a versions
         // directory, which points to the latest version.
-        boolean isKnownDirectory = wanted.getIsDirectory() && there.get().getIsDirectory() && change.before().isEmpty()
-                && !TargetBuckets.namesLatestVersion(wanted);
-        return isKnownDirectory || EntryComparison.isCopy(wanted, there.get());
+        boolean isKnownDirectory = incoming.getIsDirectory() && existing.get().getIsDirectory() && change.before().isEmpty()
+                && !TargetBuckets.pointsToLatestVersion(incoming);
+        return isKnownDirectory || EntryComparison.isCopy(incoming, existing.get());
     }
 
-    private boolean isApplicable(Change change, Located wanted, Optional<Entry> there) throws IOException, InterruptedException {
-        boolean isBasedOnIt = there.isPresent() && change.before().isPresent()
-                && EntryComparison.isCopy(change.before().get().entry(), there.get());
-        if (isBasedOnIt) return true;
+    private boolean isApplicable(Change change, Located incoming, Optional<Entry> existing) throws IOException, InterruptedException {
+        boolean isBaseVersion = existing.isPresent() && change.before().isPresent()
+                && EntryComparison.isCopy(change.before().get().entry(), existing.get());
+        if (isBaseVersion) return true;
         localChanges.refresh();
-        if (isOverruled(change, wanted.path())) return false;
-        boolean mayBeOld = there.isPresent() || change.timeNanos() < startNanos;
-        return !mayBeOld || source.find(wanted.path()).filter(now -> EntryComparison.isSame(now, wanted.entry())).isPresent();
+        if (isOverruled(change, incoming.path())) return false;
+        boolean mayBeStale = existing.isPresent() || change.timeNanos() < startNanos;
+        return !mayBeStale || source.find(incoming.path()).filter(now -> EntryComparison.isSame(now, incoming.entry())).isPresent();
     }
 
-    private CreateEntryRequest request(Change change, String path, Entry entry, Optional<Entry> there) {
+    private CreateEntryRequest request(Change change, String path, Entry entry, Optional<Entry> existing) {
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
                 .setDirectory(EntryName.of(path).directory()).setEntry(entry)
                 .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change));
-        if (there.isEmpty()) return request.setOExcl(true).build();
-        List<String> ids = there.get().getChunksList().stream().map(EntryComparison::id).toList();
+        if (existing.isEmpty()) return request.setOExcl(true).build();
+        List<String> ids = existing.get().getChunksList().stream().map(EntryComparison::id).toList();
         return request.setCondition(WriteCondition.newBuilder()
                         .addClauses(Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL).addAllFids(ids))
                         .addClauses(Clause.newBuilder().setKind(Kind.IF_UNMODIFIED_SINCE)
-                                .setUnixTime(there.get().getAttributes().getMtime())))
+                                .setUnixTime(existing.get().getAttributes().getMtime())))
                 .build();
     }
 
-    private void delete(Change change, Located gone) throws IOException, InterruptedException {
-        String path = direction.targetPath(gone.path());
-        Optional<Entry> there = target.find(path);
-        if (there.isEmpty()) return;
+    private void delete(Change change, Located deleted) throws IOException, InterruptedException {
+        String path = direction.targetPath(deleted.path());
+        Optional<Entry> existing = target.find(path);
+        if (existing.isEmpty()) return;
         // A retried change only says that the path did not exist. It may have been recreated before the retry ran.
-        boolean isTriedAgain = gone.entry().getName().isEmpty();
-        boolean isOfDirectory = gone.entry().getIsDirectory() || isTriedAgain;
-        if (there.get().getIsDirectory()) {
-            if (isTriedAgain && source.find(gone.path()).isPresent()) return;
+        boolean isRetry = deleted.entry().getName().isEmpty();
+        boolean isOfDirectory = deleted.entry().getIsDirectory() || isRetry;
+        if (existing.get().getIsDirectory()) {
+            if (isRetry && source.find(deleted.path()).isPresent()) return;
             // Any remaining entries are either being replicated to the source, which recreates the directory there, or
             // will be deleted too.
-            if (isOfDirectory && !deleteDirectory(change, gone.path())) throw new NotYetException();
+            if (isOfDirectory && !deleteDirectory(change, deleted.path())) throw new NotYetException();
             return;
         }
-        boolean isBasedOnIt = EntryComparison.isCopy(gone.entry(), there.get());
-        if (!isBasedOnIt) localChanges.refresh();
-        if (!isBasedOnIt && isOverruled(change, gone.path())) return;
+        boolean isBaseVersion = EntryComparison.isCopy(deleted.entry(), existing.get());
+        if (!isBaseVersion) localChanges.refresh();
+        if (!isBaseVersion && isOverruled(change, deleted.path())) return;
         // If the change is old or concurrent with another, the file may have been recreated.
-        boolean mayBeOld = !isBasedOnIt || change.timeNanos() < startNanos;
-        if (mayBeOld && source.find(gone.path()).isPresent()) return;
-        serverKey.goes(path, there);
-        target.delete(request(change, path).setIfNotModifiedAfter(there.get().getAttributes().getMtime()).build());
+        boolean mayBeStale = !isBaseVersion || change.timeNanos() < startNanos;
+        if (mayBeStale && source.find(deleted.path()).isPresent()) return;
+        serverKey.beforeOverwrite(path, existing);
+        target.delete(request(change, path).setIfNotModifiedAfter(existing.get().getAttributes().getMtime()).build());
     }
 
     /**
@@ -285,8 +285,8 @@ final class ClusterTarget implements ChangeTarget {
         try {
             target.delete(request(change, direction.targetPath(sourcePath)).build());
             return true;
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.NOT_EMPTY) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
             return false;
         }
     }

@@ -13,10 +13,10 @@ final class EntryComparison {
 
     /** Returns whether two entries in the same cluster are equal. */
     static boolean isSame(Entry entry, Entry other) {
-        return hasSameAttributes(entry, other) && places(entry.getChunksList()).equals(places(other.getChunksList()));
+        return hasSameAttributes(entry, other) && chunkPositions(entry.getChunksList()).equals(chunkPositions(other.getChunksList()));
     }
 
-    private static List<String> places(List<FileChunk> chunks) {
+    private static List<String> chunkPositions(List<FileChunk> chunks) {
         return chunks.stream().map(chunk -> id(chunk) + "@" + chunk.getOffset()).toList();
     }
 
@@ -28,15 +28,15 @@ final class EntryComparison {
         if (entry.getChunksCount() != other.getChunksCount() || !hasSameAttributes(entry, other)) return false;
         for (int i = 0; i < entry.getChunksCount(); i++) {
             FileChunk chunk = entry.getChunks(i);
-            FileChunk there = other.getChunks(i);
-            if (chunk.getOffset() != there.getOffset() || !isCopy(chunk, there)) return false;
+            FileChunk otherChunk = other.getChunks(i);
+            if (chunk.getOffset() != otherChunk.getOffset() || !isCopy(chunk, otherChunk)) return false;
         }
         return true;
     }
 
     /** Returns whether either chunk records the other as its original. */
-    static boolean isCopy(FileChunk chunk, FileChunk there) {
-        return chunk.getSize() == there.getSize() && (sourceId(there).equals(id(chunk)) || sourceId(chunk).equals(id(there)));
+    static boolean isCopy(FileChunk chunk, FileChunk otherChunk) {
+        return chunk.getSize() == otherChunk.getSize() && (sourceId(otherChunk).equals(id(chunk)) || sourceId(chunk).equals(id(otherChunk)));
     }
 
     private static boolean hasSameAttributes(Entry entry, Entry other) {
@@ -44,11 +44,11 @@ final class EntryComparison {
                 && entry.getContent().equals(other.getContent())
                 && entry.getExtendedMap().equals(other.getExtendedMap())
                 && entry.getRemoteEntry().equals(other.getRemoteEntry())
-                && common(entry.getAttributes()).equals(common(other.getAttributes()));
+                && replicatedAttributes(entry.getAttributes()).equals(replicatedAttributes(other.getAttributes()));
     }
 
     /** Returns the attributes without those that each filer sets independently. */
-    private static FuseAttributes common(FuseAttributes attributes) {
+    private static FuseAttributes replicatedAttributes(FuseAttributes attributes) {
         return attributes.toBuilder()
                 .clearInode().clearCrtime().clearCrtimeNs().clearCtime().clearCtimeNs().clearAtime().clearAtimeNs().build();
     }

@@ -24,8 +24,8 @@ final class LocalChanges {
      *
      * @param isDeletion whether it removed the path, including by renaming it
      */
-    private record Last(long timeNanos, boolean isDeletion) {
-        Last or(Last next) {
+    private record LastChange(long timeNanos, boolean isDeletion) {
+        LastChange or(LastChange next) {
             return next.timeNanos >= timeNanos ? next : this;
         }
     }
@@ -36,7 +36,7 @@ final class LocalChanges {
     private final Predicate<String> isWanted;
 
     private final Object lock = new Object();
-    private final Map<String, Last> lastByPath = new HashMap<>();
+    private final Map<String, LastChange> lastByPath = new HashMap<>();
     /** The time up to which the change log has been read. Written only by the reading thread. */
     private volatile long readNanos;
     private long startedReads;
@@ -60,18 +60,18 @@ final class LocalChanges {
 
     /** Reads the log up to the time of this call. Concurrent calls share a read. */
     void refresh() throws IOException, InterruptedException {
-        long wanted;
+        long requiredRead;
         synchronized (lock) {
             // A read in progress may already have reached the end of the log, so wait for a new one.
-            wanted = startedReads + 1;
+            requiredRead = startedReads + 1;
         }
         while (true) {
-            long mine;
+            long readNumber;
             synchronized (lock) {
-                while (isReading && finishedReads < wanted) lock.wait();
-                if (finishedReads >= wanted) return;
+                while (isReading && finishedReads < requiredRead) lock.wait();
+                if (finishedReads >= requiredRead) return;
                 isReading = true;
-                mine = ++startedReads;
+                readNumber = ++startedReads;
             }
             boolean isDone = false;
             try {
@@ -80,7 +80,7 @@ final class LocalChanges {
             } finally {
                 synchronized (lock) {
                     isReading = false;
-                    if (isDone) finishedReads = mine;
+                    if (isDone) finishedReads = readNumber;
                     lock.notifyAll();
                 }
             }
@@ -108,7 +108,7 @@ final class LocalChanges {
             synchronized (lock) {
                 for (String path : change.paths()) {
                     boolean isDeletion = change.after().filter(entry -> entry.path().equals(path)).isEmpty();
-                    if (isWanted.test(path)) lastByPath.merge(path, new Last(change.timeNanos(), isDeletion), Last::or);
+                    if (isWanted.test(path)) lastByPath.merge(path, new LastChange(change.timeNanos(), isDeletion), LastChange::or);
                 }
             }
         });
@@ -117,14 +117,14 @@ final class LocalChanges {
     /** Returns the time of the latest change to a path in nanoseconds since the epoch, or empty if there was none. */
     Optional<Long> latest(String path) {
         synchronized (lock) {
-            return Optional.ofNullable(lastByPath.get(path)).map(Last::timeNanos);
+            return Optional.ofNullable(lastByPath.get(path)).map(LastChange::timeNanos);
         }
     }
 
     /** Returns whether the latest change to a path deleted it. */
     boolean isDeleted(String path) {
         synchronized (lock) {
-            return Optional.ofNullable(lastByPath.get(path)).filter(Last::isDeletion).isPresent();
+            return Optional.ofNullable(lastByPath.get(path)).filter(LastChange::isDeletion).isPresent();
         }
     }
 

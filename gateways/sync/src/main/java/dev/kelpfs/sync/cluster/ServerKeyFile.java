@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 final class ServerKeyFile {
     private static final String PATH = "/etc/s3/sse_kek";
-    private static final String FORMER = PATH + ".d";
+    private static final String ARCHIVE_DIRECTORY = PATH + ".d";
     private static final int MODE = 0600;
     private static final int MAX_BYTES = 1 << 10;
     private static final int NAME_BYTES = 8;
@@ -44,23 +44,23 @@ final class ServerKeyFile {
     }
 
     /** Called before a target entry is replaced or deleted. Saves a copy if it is the key. */
-    void goes(String path, Optional<Entry> there) throws IOException {
-        if (path.equals(PATH) && there.isPresent()) keep(text(target, there.get()), there.get());
+    void beforeOverwrite(String path, Optional<Entry> existing) throws IOException {
+        if (path.equals(PATH) && existing.isPresent()) archive(text(target, existing.get()), existing.get());
     }
 
     /** Called when the target's entry wins over the source's. If it is the key, saves the source's key next to it. */
-    void stays(String path, Entry ofSource) throws IOException {
-        if (path.equals(PATH)) keep(text(source, ofSource), ofSource);
+    void onTargetWins(String path, Entry sourceEntry) throws IOException {
+        if (path.equals(PATH)) archive(text(source, sourceEntry), sourceEntry);
     }
 
-    private void keep(byte[] text, Entry file) throws IOException {
+    private void archive(byte[] text, Entry file) throws IOException {
         FuseAttributes.Builder attributes = file.getAttributes().toBuilder().setFileMode(MODE).setFileSize(text.length).clearMd5();
         try {
             // Write this as a local change of the target, so that it replicates back to the source.
-            target.create(CreateEntryRequest.newBuilder().setDirectory(FORMER).setOExcl(true).setEntry(Entry.newBuilder()
+            target.create(CreateEntryRequest.newBuilder().setDirectory(ARCHIVE_DIRECTORY).setOExcl(true).setEntry(Entry.newBuilder()
                     .setName(name(text)).setContent(ByteString.copyFrom(text)).setAttributes(attributes)).build());
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.ALREADY_EXISTS) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
         }
     }
 
@@ -69,14 +69,14 @@ final class ServerKeyFile {
      *
      * @throws IOException if it is encrypted with a key that the target's gateways do not have
      */
-    void require(Located wanted) throws IOException {
-        boolean isNeeded = wanted.entry().getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_S3);
+    void require(Located incoming) throws IOException {
+        boolean isNeeded = incoming.entry().getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_S3);
         if (!isNeeded || isAtTarget) return;
         // No check is needed if the key is replicated with everything else, or both clusters have it in their
         // configuration.
         Optional<Entry> key = PATH.startsWith(direction.scope().prefix()) ? Optional.empty() : source.find(PATH);
         if (key.isPresent() && !has(text(source, key.get()))) {
-            throw new IOException(wanted.path() + " is encrypted with a server key that the target cluster does not have;" + " copy the key by running filer.sync with -a.path=/etc/s3 -b.path=/etc/s3");
+            throw new IOException(incoming.path() + " is encrypted with a server key that the target cluster does not have;" + " copy the key by running filer.sync with -a.path=/etc/s3 -b.path=/etc/s3");
         }
         isAtTarget = true;
     }
@@ -84,7 +84,7 @@ final class ServerKeyFile {
     private boolean has(byte[] key) throws IOException {
         Optional<Entry> current = target.find(PATH);
         return (current.isPresent() && MessageDigest.isEqual(text(target, current.get()), key))
-                || target.find(FORMER + "/" + name(key)).isPresent();
+                || target.find(ARCHIVE_DIRECTORY + "/" + name(key)).isPresent();
     }
 
     private static byte[] text(FilerClient filer, Entry file) throws IOException {

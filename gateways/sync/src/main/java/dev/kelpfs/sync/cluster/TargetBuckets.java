@@ -39,8 +39,8 @@ final class TargetBuckets {
             .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770)).build();
     private static final ByteString ENABLED = ByteString.copyFromUtf8("Enabled");
 
-    private static final Duration REMEMBERED = Duration.ofSeconds(10);
-    private static final int MOST_KNOWN = 10_000;
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
+    private static final int MAX_CACHED_BUCKETS = 10_000;
 
     private final Direction direction;
     private final FilerClient source;
@@ -60,35 +60,35 @@ final class TargetBuckets {
      * Called before an entry is written. Creates its bucket with the source's settings, or enables versioning on an
      * existing one.
      */
-    void prepare(Change change, Located wanted) throws IOException {
-        String path = direction.targetPath(wanted.path());
+    void prepare(Change change, Located incoming) throws IOException {
+        String path = direction.targetPath(incoming.path());
         Optional<String> bucket = direction.target().bucketOf(path);
-        boolean hasVersions = wanted.entry().getIsDirectory() && path.endsWith(VERSIONS);
+        boolean hasVersions = incoming.entry().getIsDirectory() && path.endsWith(VERSIONS);
         if (bucket.isEmpty() || (!hasVersions && isKnown(bucket.get()))) return;
-        Optional<String> origin = direction.scope().bucketOf(wanted.path());
-        Optional<Entry> here = origin.isPresent() ? source.find(origin.get()) : Optional.empty();
-        Optional<Entry> there = target.find(bucket.get());
-        Entry.Builder wished = there.or(() -> here).orElse(DIRECTORY).toBuilder().setName(EntryName.of(bucket.get()).name());
-        boolean lacksVersions = hasVersions && !keepsVersions(wished);
-        if (lacksVersions) settings(here).forEach(wished::putExtended);
-        if (there.isEmpty()) create(change, bucket.get(), wished);
-        else if (lacksVersions) update(change, bucket.get(), wished);
-        if (known.size() >= MOST_KNOWN) known.clear();
+        Optional<String> origin = direction.scope().bucketOf(incoming.path());
+        Optional<Entry> sourceBucket = origin.isPresent() ? source.find(origin.get()) : Optional.empty();
+        Optional<Entry> targetBucket = target.find(bucket.get());
+        Entry.Builder desired = targetBucket.or(() -> sourceBucket).orElse(DIRECTORY).toBuilder().setName(EntryName.of(bucket.get()).name());
+        boolean lacksVersions = hasVersions && !isVersioned(desired);
+        if (lacksVersions) settings(sourceBucket).forEach(desired::putExtended);
+        if (targetBucket.isEmpty()) create(change, bucket.get(), desired);
+        else if (lacksVersions) update(change, bucket.get(), desired);
+        if (known.size() >= MAX_CACHED_BUCKETS) known.clear();
         known.put(bucket.get(), ticker.nanos());
     }
 
     private boolean isKnown(String bucket) {
         Long seen = known.get(bucket);
-        return seen != null && ticker.since(seen).compareTo(REMEMBERED) < 0;
+        return seen != null && ticker.since(seen).compareTo(CACHE_TTL) < 0;
     }
 
     private void create(Change change, String bucket, Entry.Builder settings) throws IOException {
         try {
             target.create(CreateEntryRequest.newBuilder().setDirectory(EntryName.of(bucket).directory()).setEntry(settings).setOExcl(true)
                     .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change)).build());
-        } catch (FilerException refused) {
+        } catch (FilerException rejected) {
             // Another change may have created it concurrently.
-            if (refused.reason() != Reason.ALREADY_EXISTS) throw refused;
+            if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
         }
     }
 
@@ -107,17 +107,17 @@ final class TargetBuckets {
     }
 
     /** Returns whether this is a versions directory that points to the latest version. */
-    static boolean namesLatestVersion(Entry directory) {
+    static boolean pointsToLatestVersion(Entry directory) {
         return directory.containsExtended(LATEST_TIME) || directory.containsExtended(NULL_IS_LATEST);
     }
 
-    private static boolean keepsVersions(EntryOrBuilder bucket) {
+    private static boolean isVersioned(EntryOrBuilder bucket) {
         return bucket.containsExtended(VERSIONING) || bucket.containsExtended(LOCK);
     }
 
     /** Returns the attributes that enable versioning on a bucket in the same way as on the source. */
     private static Map<String, ByteString> settings(Optional<Entry> other) {
-        if (other.filter(TargetBuckets::keepsVersions).isEmpty()) return Map.of(VERSIONING, ENABLED);
+        if (other.filter(TargetBuckets::isVersioned).isEmpty()) return Map.of(VERSIONING, ENABLED);
         Entry bucket = other.get();
         return List.of(VERSIONING, LOCK).stream().filter(bucket::containsExtended)
                 .collect(Collectors.toMap(name -> name, bucket::getExtendedOrThrow));

@@ -6,17 +6,17 @@ package dev.kelpfs.sync.follow;
  * thread-safe.
  */
 final class Attempts {
-    private static final int MOST_REFUSED = 3;
+    private static final int MAX_REJECTIONS = 3;
     /**
      * With backoff this takes half a minute, so an intermittently busy target still receives every change unaltered.
      */
-    private static final int MOST_OVERTAKEN = 8;
+    private static final int MAX_OVERTAKEN = 8;
 
-    private int all;
-    private int refused;
+    private int total;
+    private int rejections;
     private int overtaken;
     private long appliedBefore;
-    private boolean isTargetAway;
+    private boolean isTargetDown;
 
     /**
      * Records a failure.
@@ -26,29 +26,29 @@ final class Attempts {
      * @return whether the change must be set aside
      */
     boolean failed(boolean isOutage, long applied) {
-        boolean isOvertaken = all > 0 && applied > appliedBefore;
-        isTargetAway = isOutage && !isOvertaken;
-        if (!isOutage) refused++;
+        boolean isOvertaken = total > 0 && applied > appliedBefore;
+        isTargetDown = isOutage && !isOvertaken;
+        if (!isOutage) rejections++;
         else if (isOvertaken) overtaken++;
-        all++;
+        total++;
         appliedBefore = applied;
-        return refused >= MOST_REFUSED || overtaken >= MOST_OVERTAKEN;
+        return rejections >= MAX_REJECTIONS || overtaken >= MAX_OVERTAKEN;
     }
 
     /**
      * Returns whether the target appeared to be down on the last attempt and accepted nothing else since the previous
      * one.
      */
-    boolean isTargetAway() {
-        return isTargetAway;
+    boolean isTargetDown() {
+        return isTargetDown;
     }
 
     /** Returns whether the target has rejected this change, which may therefore be stale. */
-    boolean isRefused() {
-        return refused > 0;
+    boolean isRejected() {
+        return rejections > 0;
     }
 
     int count() {
-        return all;
+        return total;
     }
 }

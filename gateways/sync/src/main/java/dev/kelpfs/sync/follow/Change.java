@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record Change(
         long timeNanos, Optional<Located> before, Optional<Located> after, List<Integer> signatures, boolean isFromOtherCluster,
-        boolean deletesData, Optional<String> leftTo) {
+        boolean deletesData, Optional<String> movedTo) {
     /** An entry and its absolute path. */
     public record Located(String path, Entry entry) {}
 
@@ -64,7 +64,7 @@ public record Change(
     }
 
     /** Returns whether the changed entry is a directory. */
-    public boolean isOfDirectory() {
+    public boolean isDirectory() {
         return after.or(() -> before).orElseThrow().entry().getIsDirectory();
     }
 

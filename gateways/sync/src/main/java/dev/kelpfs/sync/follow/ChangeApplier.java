@@ -149,7 +149,7 @@ final class ChangeApplier {
             try {
                 Attempts attempts = new Attempts();
                 for (Outcome last = attempt(step, attempts); last != Outcome.DONE; last = attempt(step, attempts)) {
-                    if (last == Outcome.REFUSED) pause(attempts);
+                    if (last == Outcome.REJECTED) backOff(attempts);
                 }
                 finish(step);
             } catch (InterruptedException closing) {
@@ -164,9 +164,9 @@ final class ChangeApplier {
         /** The change was applied or set aside. */
         DONE,
         /** The target rejected this change for now. */
-        REFUSED,
+        REJECTED,
         /** The target accepts no changes at all. */
-        AWAY
+        UNAVAILABLE
     }
 
     /** Pauses or resumes new attempts. */
@@ -215,14 +215,14 @@ final class ChangeApplier {
             Outcome outcome = apply(step, attempts);
             // While the target is down, back off holding the slot, so that only a few changes probe it. A repeatedly
             // rejected change releases its slot first, so that it does not block others.
-            if (outcome == Outcome.AWAY) pause(attempts);
+            if (outcome == Outcome.UNAVAILABLE) backOff(attempts);
             return outcome;
         } finally {
             slots.release();
         }
     }
 
-    private void pause(Attempts attempts) throws InterruptedException {
+    private void backOff(Attempts attempts) throws InterruptedException {
         ticker.sleep(Duration.ofMillis(Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts.count() - 1, 5))));
     }
 
@@ -242,7 +242,7 @@ final class ChangeApplier {
         Change change = step.change;
         Exception failure;
         try {
-            apply(change, step.kind, attempts.isRefused());
+            apply(change, step.kind, attempts.isRejected());
             succeeded(change);
             return Outcome.DONE;
         } catch (IOException | RuntimeException cause) {
@@ -250,10 +250,10 @@ final class ChangeApplier {
         }
         if (Thread.interrupted()) throw new InterruptedException();
         boolean isOutage = failure instanceof IOException io && target.isOutage(io);
-        boolean isSetApart = attempts.failed(isOutage, applied()) || step.kind == Kind.RETRY || failure instanceof NotYetException;
-        if (isSetApart && recordFailure(step, failure)) return Outcome.DONE;
+        boolean isSetAside = attempts.failed(isOutage, applied()) || step.kind == Kind.RETRY || failure instanceof NotYetException;
+        if (isSetAside && recordFailure(step, failure)) return Outcome.DONE;
         if (isOutage) waitReason.waitsFor("target", failure);
-        return isSetApart || attempts.isTargetAway() ? Outcome.AWAY : Outcome.REFUSED;
+        return isSetAside || attempts.isTargetDown() ? Outcome.UNAVAILABLE : Outcome.REJECTED;
     }
 
     private long applied() {
@@ -278,7 +278,7 @@ final class ChangeApplier {
     }
 
     private void succeeded(Change change) {
-        waitReason.solved("target");
+        waitReason.recovered("target");
         synchronized (state) {
             applied++;
             for (String path : change.paths()) {

@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangeFollower implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
-    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(1);
-    private static final Duration ROUND = Duration.ofSeconds(1);
-    private static final int ROUNDS_PER_SAVE = 3;
-    private static final int ROUNDS_PER_REPORT = 60;
+    private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+    private static final int TICKS_PER_SAVE = 3;
+    private static final int TICKS_PER_REPORT = 60;
 
     /**
      * Follower settings.
@@ -61,7 +61,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     private final WaitReason waitReason;
     private final ChangeApplier applier;
     /** Released once the desired state (paused or running) has been loaded. */
-    private final CountDownLatch known = new CountDownLatch(1);
+    private final CountDownLatch desiredStateLoaded = new CountDownLatch(1);
     private volatile boolean isClosed;
     private volatile boolean isFirstCopy;
     private volatile @Nullable ChangeStream stream;
@@ -129,8 +129,8 @@ public final class ChangeFollower implements Follower, AutoCloseable {
 
     private void run(long offsetNanos) {
         try {
-            learnWanted();
-            long start = offsetNanos == 0 ? copyEverything() : offsetNanos;
+            loadDesiredState();
+            long start = offsetNanos == 0 ? runInitialCopy() : offsetNanos;
             isFirstCopy = false;
             follow(start);
         } catch (InterruptedException closing) {
@@ -139,23 +139,23 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     }
 
     /** Loads the desired state, so that a pause takes effect before the first change, even after a restart. */
-    private void learnWanted() throws InterruptedException {
+    private void loadDesiredState() throws InterruptedException {
         String report = ReportFiles.name(options.target(), options.scope().directory());
         while (true) {
             try {
-                if (WantedState.find(source, report).isPaused()) applier.setPaused(true);
-                waitReason.solved("source");
-                known.countDown();
+                if (DesiredState.find(source, report).isPaused()) applier.setPaused(true);
+                waitReason.recovered("source");
+                desiredStateLoaded.countDown();
                 return;
-            } catch (IOException lost) {
-                waitReason.waitsFor("source", lost);
-                ticker.sleep(RECONNECT_PAUSE);
+            } catch (IOException failure) {
+                waitReason.waitsFor("source", failure);
+                ticker.sleep(RECONNECT_BACKOFF);
             }
         }
     }
 
     /** Runs the initial copy and returns the timestamp from which to follow changes. */
-    private long copyEverything() throws InterruptedException {
+    private long runInitialCopy() throws InterruptedException {
         LOG.info("{}: no stored offset; starting initial copy", options.name());
         while (true) {
             try {
@@ -168,9 +168,9 @@ public final class ChangeFollower implements Follower, AutoCloseable {
                 if (done.failed() == 0) LOG.info("{}: initial copy complete, {} entries copied", options.name(), done.applied());
                 else LOG.warn("{}: initial copy finished with {} entries copied and {} failed: {}", options.name(), done.applied(), done.failed(), status());
                 return start;
-            } catch (IOException lost) {
-                waitReason.waitsFor("source", lost);
-                ticker.sleep(RECONNECT_PAUSE);
+            } catch (IOException failure) {
+                waitReason.waitsFor("source", failure);
+                ticker.sleep(RECONNECT_BACKOFF);
             }
         }
     }
@@ -181,14 +181,14 @@ public final class ChangeFollower implements Follower, AutoCloseable {
             try (ChangeStream changes = source.follow(request(readNanos, epoch))) {
                 stream = changes;
                 for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
-                    waitReason.solved("source");
-                    readNanos = Math.max(readNanos, take(next.get()));
-                    for (SubscribeMetadataResponse event : next.get().getEventsList()) readNanos = Math.max(readNanos, take(event));
+                    waitReason.recovered("source");
+                    readNanos = Math.max(readNanos, process(next.get()));
+                    for (SubscribeMetadataResponse event : next.get().getEventsList()) readNanos = Math.max(readNanos, process(event));
                 }
-            } catch (IOException lost) {
-                if (!isClosed) waitReason.waitsFor("source", lost);
+            } catch (IOException failure) {
+                if (!isClosed) waitReason.waitsFor("source", failure);
             }
-            ticker.sleep(RECONNECT_PAUSE);
+            ticker.sleep(RECONNECT_BACKOFF);
         }
     }
 
@@ -201,7 +201,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     }
 
     /** Processes an event and returns the timestamp up to which the log has been read. */
-    private long take(SubscribeMetadataResponse event) throws InterruptedException {
+    private long process(SubscribeMetadataResponse event) throws InterruptedException {
         // Heartbeats carry no change.
         if (!event.hasEventNotification()) return 0;
         boolean isKnown = options.withheldSignature() != 0
@@ -214,12 +214,12 @@ public final class ChangeFollower implements Follower, AutoCloseable {
 
     private void maintain() {
         try {
-            known.await();
-            for (int round = 1; !isClosed; round++) {
-                ticker.sleep(ROUND);
+            desiredStateLoaded.await();
+            for (int tick = 1; !isClosed; tick++) {
+                ticker.sleep(TICK_INTERVAL);
                 applier.retryDue();
-                if (round % ROUNDS_PER_SAVE == 0) save();
-                if (round % ROUNDS_PER_REPORT == 0) LOG.info("{}", status());
+                if (tick % TICKS_PER_SAVE == 0) save();
+                if (tick % TICKS_PER_REPORT == 0) LOG.info("{}", status());
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();

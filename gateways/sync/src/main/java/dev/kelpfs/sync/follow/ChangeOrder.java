@@ -32,7 +32,7 @@ final class ChangeOrder {
         /** Memory charged for this step, in KiB. */
         final int kib;
         /** True if this step blocks changes below its path. */
-        private boolean holdsBelow;
+        private boolean blocksDescendants;
         private int blockers;
         private final List<Step> dependents = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class ChangeOrder {
             this.change = change;
             this.kind = kind;
             this.kib = kib;
-            this.holdsBelow = change.isOfDirectory();
+            this.blocksDescendants = change.isDirectory();
         }
 
         boolean isReady() {
@@ -60,14 +60,14 @@ final class ChangeOrder {
             if (same != null) {
                 before.add(same);
                 // Inherit the block on descendants from the unfinished predecessor.
-                step.holdsBelow |= same.holdsBelow;
+                step.blocksDescendants |= same.blocksDescendants;
             }
             for (int slash = path.lastIndexOf('/'); slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
                 Step above = latest.get(path.substring(0, slash));
-                if (above != null && above.holdsBelow) before.add(above);
+                if (above != null && above.blocksDescendants) before.add(above);
             }
             // '0' is the character after '/'.
-            if (change.isOfDirectory()) before.addAll(latest.subMap(path + "/", path + "0").values());
+            if (change.isDirectory()) before.addAll(latest.subMap(path + "/", path + "0").values());
         }
         for (Step each : before) each.dependents.add(step);
         step.blockers = before.size();

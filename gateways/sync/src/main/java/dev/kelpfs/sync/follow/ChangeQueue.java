@@ -19,7 +19,7 @@ public interface ChangeQueue extends AutoCloseable {
     List<Change> next() throws IOException;
 
     /** Acknowledges all changes returned so far, so that they are not redelivered after a restart. */
-    void confirm() throws IOException;
+    void acknowledge() throws IOException;
 
     @Override
     void close();

@@ -25,7 +25,7 @@ final class FailedPaths {
      */
     private static final int MAX_WAITS = 11;
 
-    private static final long FIRST_PAUSE_NANOS = 5_000_000_000L;
+    private static final long INITIAL_BACKOFF_NANOS = 5_000_000_000L;
     private static final int MAX_DOUBLINGS = 6;
     private static final int MAX_REASON_CHARACTERS = 500;
     private static final int MAX_EXAMPLES = 100;
@@ -63,7 +63,7 @@ final class FailedPaths {
         String shortReason = reason.length() > MAX_REASON_CHARACTERS ? reason.substring(0, MAX_REASON_CHARACTERS) : reason;
         Item item = Item.newBuilder().setPath(path).setReason(shortReason).setAttempts(attempts)
                 .setTsNs(known == null ? timeNanos : Math.max(timeNanos, known.item.getTsNs())).build();
-        byPath.put(path, new Failure(item, nowNanos + pauseNanos(attempts)));
+        byPath.put(path, new Failure(item, nowNanos + backoffNanos(attempts)));
         version++;
         return true;
     }
@@ -92,7 +92,7 @@ final class FailedPaths {
             Failure failure = each.getValue();
             if (nowNanos - failure.dueNanos < 0) continue;
             due.add(failure.item);
-            each.setValue(new Failure(failure.item, nowNanos + pauseNanos(failure.item.getAttempts())));
+            each.setValue(new Failure(failure.item, nowNanos + backoffNanos(failure.item.getAttempts())));
         }
         return due;
     }
@@ -102,8 +102,8 @@ final class FailedPaths {
         byPath.replaceAll((path, failure) -> new Failure(failure.item, nowNanos));
     }
 
-    private static long pauseNanos(int attempts) {
-        return FIRST_PAUSE_NANOS << Math.clamp(attempts - 1, 0, MAX_DOUBLINGS);
+    private static long backoffNanos(int attempts) {
+        return INITIAL_BACKOFF_NANOS << Math.clamp(attempts - 1, 0, MAX_DOUBLINGS);
     }
 
     List<Item> all() {

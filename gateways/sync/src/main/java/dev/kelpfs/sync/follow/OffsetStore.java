@@ -44,7 +44,7 @@ public final class OffsetStore {
      *
      * @param now current wall-clock time
      */
-    public void skipPresent(Instant now) throws IOException {
+    public void skipExisting(Instant now) throws IOException {
         if (offsetNanos() != 0) return;
         long latest = filer.latestChangeNanos();
         setOffset(latest > 0 ? latest : EpochNanos.of(now));

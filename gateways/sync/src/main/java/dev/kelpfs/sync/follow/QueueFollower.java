@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class QueueFollower implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueueFollower.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     /** Memory charged per change. */
-    private static final int BYTES = 16 << 10;
+    private static final int BYTES_PER_CHANGE = 16 << 10;
 
     private final ChangeQueue queue;
     private final ChangeTarget target;
@@ -72,18 +72,18 @@ public final class QueueFollower implements Follower, AutoCloseable {
             while (true) {
                 try {
                     List<Change> changes = queue.next();
-                    waitReason.solved("source");
+                    waitReason.recovered("source");
                     for (Change change : changes) {
                         Optional<Change> wanted = scope.restrict(change).filter(target::wants);
-                        if (wanted.isPresent()) applier.take(wanted.get(), BYTES);
+                        if (wanted.isPresent()) applier.take(wanted.get(), BYTES_PER_CHANGE);
                     }
                     applier.awaitAll();
                     save();
-                    if (!changes.isEmpty()) queue.confirm();
-                } catch (IOException away) {
+                    if (!changes.isEmpty()) queue.acknowledge();
+                } catch (IOException failure) {
                     if (Thread.interrupted()) throw new InterruptedException();
-                    waitReason.waitsFor("source", away);
-                    ticker.sleep(PAUSE);
+                    waitReason.waitsFor("source", failure);
+                    ticker.sleep(RETRY_DELAY);
                 }
             }
         } catch (InterruptedException closing) {
@@ -94,7 +94,7 @@ public final class QueueFollower implements Follower, AutoCloseable {
     private void retry() {
         try {
             while (true) {
-                ticker.sleep(PAUSE);
+                ticker.sleep(RETRY_DELAY);
                 applier.retryDue();
             }
         } catch (InterruptedException closing) {
@@ -142,8 +142,8 @@ public final class QueueFollower implements Follower, AutoCloseable {
             save();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        } catch (IOException away) {
-            LOG.warn("failed to store the failed paths: {}", away.getMessage());
+        } catch (IOException failure) {
+            LOG.warn("failed to store the failed paths: {}", failure.getMessage());
         }
     }
 }

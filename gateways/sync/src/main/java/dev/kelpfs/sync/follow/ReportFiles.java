@@ -10,7 +10,7 @@ public final class ReportFiles {
     /** Interval between status reports. */
     public static final Duration PERIOD = Duration.ofSeconds(10);
     /** File name suffix of reports. */
-    public static final String ENDING = ".json";
+    public static final String SUFFIX = ".json";
 
     private ReportFiles() {}
 
@@ -21,6 +21,6 @@ public final class ReportFiles {
      * @param directory the directory, as in the status
      */
     public static String name(String target, String directory) {
-        return (target + " " + directory).replaceAll("[^A-Za-z0-9._-]+", "_") + ENDING;
+        return (target + " " + directory).replaceAll("[^A-Za-z0-9._-]+", "_") + SUFFIX;
     }
 }

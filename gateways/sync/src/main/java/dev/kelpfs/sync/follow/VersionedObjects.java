@@ -25,7 +25,7 @@ public record VersionedObjects(FilerClient filer, String buckets) {
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     private static final String DELETE_MARKER = "Seaweed-X-Amz-Delete-Marker";
     private static final int PAGE = 1000;
-    private static final int LONGEST_NAME = 255 - SUFFIX.length();
+    private static final int MAX_NAME_BYTES = 255 - SUFFIX.length();
 
     /** Returns the path of the object that an entry belongs to, or empty if that object is not versioned. */
     public Optional<String> objectOf(String path, boolean isDirectory) throws IOException {
@@ -38,8 +38,8 @@ public record VersionedObjects(FilerClient filer, String buckets) {
             if (path.startsWith(SUFFIX, next - SUFFIX.length())) return Optional.of(path.substring(0, next - SUFFIX.length()));
         }
         // An object whose name is too long to take the suffix cannot have versions.
-        boolean canHave = !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= LONGEST_NAME;
-        return canHave && filer.find(path + SUFFIX).isPresent() ? Optional.of(path) : Optional.empty();
+        boolean canHaveVersions = !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= MAX_NAME_BYTES;
+        return canHaveVersions && filer.find(path + SUFFIX).isPresent() ? Optional.of(path) : Optional.empty();
     }
 
     /** Returns whether the path is the object's versions directory. */
@@ -60,13 +60,13 @@ public record VersionedObjects(FilerClient filer, String buckets) {
     }
 
     /** Returns whether any version of the object, or the entry at its own path, matches the predicate. */
-    public boolean hasVersion(String object, Predicate<Entry> like) throws IOException {
-        if (filer.find(object).filter(entry -> !entry.getIsDirectory()).filter(like).isPresent()) return true;
+    public boolean hasVersion(String object, Predicate<Entry> predicate) throws IOException {
+        if (filer.find(object).filter(entry -> !entry.getIsDirectory()).filter(predicate).isPresent()) return true;
         String last = "";
         List<Entry> page;
         do {
             page = filer.list(object + SUFFIX, last, "v_", PAGE);
-            if (page.stream().anyMatch(like)) return true;
+            if (page.stream().anyMatch(predicate)) return true;
             if (!page.isEmpty()) last = page.getLast().getName();
         } while (page.size() == PAGE);
         return false;

@@ -30,7 +30,7 @@ final class WaitReason {
         current = text;
     }
 
-    void solved(String party) {
+    void recovered(String party) {
         if (!current.startsWith(party)) return;
         current = "";
         LOG.info("{}: the {} has recovered", name, party);

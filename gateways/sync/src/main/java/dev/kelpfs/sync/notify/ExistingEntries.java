@@ -6,7 +6,7 @@ import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.Scope;
 import dev.kelpfs.sync.follow.ScopeWalk;
-import dev.kelpfs.sync.notify.NotificationQueue.RefusedException;
+import dev.kelpfs.sync.notify.NotificationQueue.RejectedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,18 +20,18 @@ import java.util.concurrent.Semaphore;
  * sees only changes. Directories with credentials are skipped. Single-use.
  */
 public final class ExistingEntries {
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_EXAMPLES = 10;
 
     private final List<NotificationQueue> queues;
     private final int parallel;
-    private final Semaphore free;
+    private final Semaphore permits;
     /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private Optional<IOException> outage = Optional.empty();
     @GuardedBy("this")
-    private final List<String> refused = new ArrayList<>();
+    private final List<String> rejected = new ArrayList<>();
     @GuardedBy("this")
-    private long refusals;
+    private long rejections;
     @GuardedBy("this")
     private long directories;
     @GuardedBy("this")
@@ -44,16 +44,16 @@ public final class ExistingEntries {
      * @param rejected the first rejected entries, with reasons
      * @param outage the failure that ended the run early; empty if all entries were sent
      */
-    public record Told(long directories, long files, long refusals, List<String> refused, Optional<IOException> outage) {
-        public Told {
-            refused = List.copyOf(refused);
+    public record Result(long directories, long files, long rejections, List<String> rejected, Optional<IOException> outage) {
+        public Result {
+            rejected = List.copyOf(rejected);
         }
     }
 
     private ExistingEntries(List<NotificationQueue> queues) {
         this.queues = List.copyOf(queues);
         this.parallel = queues.stream().mapToInt(NotificationQueue::parallel).min().orElse(1);
-        this.free = new Semaphore(parallel);
+        this.permits = new Semaphore(parallel);
     }
 
     /**
@@ -62,30 +62,30 @@ public final class ExistingEntries {
      * @param queues the destination queues; the caller closes them
      * @throws IOException if the filer cannot be read
      */
-    public static Told tell(FilerClient filer, String directory, List<NotificationQueue> queues) throws IOException, InterruptedException {
+    public static Result publish(FilerClient filer, String directory, List<NotificationQueue> queues) throws IOException, InterruptedException {
         String buckets = filer.configuration().getDirBuckets();
         Scope scope = new Scope(directory, Scope.SECRETS, buckets.isEmpty() ? "/buckets" : buckets);
         ExistingEntries entries = new ExistingEntries(queues);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            ScopeWalk.visit(filer, scope, (entry, bytes) -> entries.take(entry, threads));
+            ScopeWalk.visit(filer, scope, (entry, bytes) -> entries.submit(entry, threads));
         } catch (IOException failed) {
-            if (entries.told().outage.filter(failed::equals).isEmpty()) throw failed;
+            if (entries.result().outage.filter(failed::equals).isEmpty()) throw failed;
         }
-        return entries.told();
+        return entries.result();
     }
 
-    private void take(Located entry, ExecutorService threads) throws IOException, InterruptedException {
-        free.acquire();
-        Optional<IOException> problem = told().outage;
+    private void submit(Located entry, ExecutorService threads) throws IOException, InterruptedException {
+        permits.acquire();
+        Optional<IOException> problem = result().outage;
         if (problem.isPresent()) {
-            free.release();
+            permits.release();
             throw problem.get();
         }
         threads.execute(() -> {
             try {
                 send(entry);
             } finally {
-                free.release();
+                permits.release();
             }
         });
     }
@@ -97,10 +97,10 @@ public final class ExistingEntries {
                 if (queue.wants(created)) queue.send(created);
             }
             count(entry);
-        } catch (RefusedException unwanted) {
-            refused(entry.path() + " (" + unwanted.getMessage() + ")");
-        } catch (IOException away) {
-            broken(away);
+        } catch (RejectedException rejection) {
+            rejected(entry.path() + " (" + rejection.getMessage() + ")");
+        } catch (IOException failure) {
+            recordOutage(failure);
         }
     }
 
@@ -109,16 +109,16 @@ public final class ExistingEntries {
         else files++;
     }
 
-    private synchronized void refused(String entry) {
-        refusals++;
-        if (refused.size() < MOST_NAMED) refused.add(entry);
+    private synchronized void rejected(String entry) {
+        rejections++;
+        if (rejected.size() < MAX_EXAMPLES) rejected.add(entry);
     }
 
-    private synchronized void broken(IOException away) {
-        if (outage.isEmpty()) outage = Optional.of(away);
+    private synchronized void recordOutage(IOException failure) {
+        if (outage.isEmpty()) outage = Optional.of(failure);
     }
 
-    private synchronized Told told() {
-        return new Told(directories, files, refusals, refused, outage);
+    private synchronized Result result() {
+        return new Result(directories, files, rejections, rejected, outage);
     }
 }

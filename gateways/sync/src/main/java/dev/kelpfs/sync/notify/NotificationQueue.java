@@ -29,10 +29,10 @@ public interface NotificationQueue extends AutoCloseable {
     void close();
 
     /** Signals that the receiver is reachable but rejected one change. */
-    final class RefusedException extends IOException {
+    final class RejectedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        public RefusedException(String message) {
+        public RejectedException(String message) {
             super(message);
         }
     }

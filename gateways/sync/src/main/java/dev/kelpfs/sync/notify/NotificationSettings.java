@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 public final class NotificationSettings {
     private static final String WEBHOOK = "notification.webhook";
     private static final String KAFKA = "notification.kafka";
-    private static final int MOST_SECONDS = 300;
+    private static final int MAX_TIMEOUT_SECONDS = 300;
     /** Maximum timeout for messages, whose senders rely on failing promptly. */
-    private static final int MOST_MESSAGE_SECONDS = 60;
+    private static final int MAX_MESSAGE_TIMEOUT_SECONDS = 60;
 
     /** Configuration keys read by this class. */
     public static final List<KnownKey> KEYS = Stream.of(
@@ -45,7 +45,7 @@ public final class NotificationSettings {
         List<NotificationQueue> queues = new ArrayList<>();
         if (configuration.flag("notification.log.enabled", false)) queues.add(new LogQueue());
         if (configuration.flag(WEBHOOK + ".enabled", false)) {
-            queues.add(new WebhookQueue(webhook(configuration, MOST_SECONDS), options(configuration)));
+            queues.add(new WebhookQueue(webhook(configuration, MAX_TIMEOUT_SECONDS), options(configuration)));
         }
         if (configuration.flag(KAFKA + ".enabled", false)) queues.add(provider(QueueProvider.class, KAFKA).open(configuration));
         return queues;
@@ -74,7 +74,7 @@ public final class NotificationSettings {
     public static MessageQueue openMessages(String kind, Configuration configuration, TextFileReader files)
             throws ConfigurationException {
         return switch (kind) {
-            case "webhook" -> webhook(configuration, MOST_MESSAGE_SECONDS);
+            case "webhook" -> webhook(configuration, MAX_MESSAGE_TIMEOUT_SECONDS);
             case "kafka", "nats", "amqp" -> provider(MessageQueueProvider.class, "notification." + kind).openMessages(configuration, files);
             default -> throw new ConfigurationException("message target must be webhook, kafka, nats or amqp, got \"" + kind + "\"");
         };
@@ -88,15 +88,15 @@ public final class NotificationSettings {
         }
     }
 
-    private static Webhook webhook(Configuration configuration, int mostSeconds) throws ConfigurationException {
+    private static Webhook webhook(Configuration configuration, int maxSeconds) throws ConfigurationException {
         return new Webhook(
                 endpoint(configuration.text(WEBHOOK + ".endpoint", "")), token(configuration.text(WEBHOOK + ".bearer_token", "")),
-                Duration.ofSeconds(within(configuration, WEBHOOK + ".timeout_seconds", 10, mostSeconds)));
+                Duration.ofSeconds(boundedInt(configuration, WEBHOOK + ".timeout_seconds", 10, maxSeconds)));
     }
 
     private static WebhookQueue.Options options(Configuration configuration) throws ConfigurationException {
         return new WebhookQueue.Options(
-                within(configuration, WEBHOOK + ".workers", 5, 100), types(configuration.texts(WEBHOOK + ".event_types")),
+                boundedInt(configuration, WEBHOOK + ".workers", 5, 100), types(configuration.texts(WEBHOOK + ".event_types")),
                 configuration.texts(WEBHOOK + ".path_prefixes"));
     }
 
@@ -105,10 +105,10 @@ public final class NotificationSettings {
             URI endpoint = new URI(text);
             boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
             if (isHttp && endpoint.getHost() != null) return endpoint;
-        } catch (URISyntaxException unreadable) {
+        } catch (URISyntaxException malformed) {
             // Do not echo the URL: many services embed a secret in the path.
             throw new ConfigurationException(
-                    WEBHOOK + ".endpoint is not a valid URL: " + unreadable.getReason() + " at position " + unreadable.getIndex(), unreadable);
+                    WEBHOOK + ".endpoint is not a valid URL: " + malformed.getReason() + " at position " + malformed.getIndex(), malformed);
         }
         throw new ConfigurationException(WEBHOOK + ".endpoint must be a URL with a scheme and host, such as https://example.com/hook");
     }
@@ -119,10 +119,10 @@ public final class NotificationSettings {
         throw new ConfigurationException(WEBHOOK + ".bearer_token must contain only printable ASCII characters, without spaces or line breaks");
     }
 
-    private static int within(Configuration configuration, String key, int usual, int most) throws ConfigurationException {
-        long number = configuration.integer(key, usual);
-        if (number >= 1 && number <= most) return (int) number;
-        throw new ConfigurationException(key + " must be between 1 and " + most + ", got " + number);
+    private static int boundedInt(Configuration configuration, String key, int defaultValue, int max) throws ConfigurationException {
+        long number = configuration.integer(key, defaultValue);
+        if (number >= 1 && number <= max) return (int) number;
+        throw new ConfigurationException(key + " must be between 1 and " + max + ", got " + number);
     }
 
     private static Set<Notification.Type> types(List<String> names) throws ConfigurationException {

@@ -3,7 +3,7 @@ package dev.kelpfs.sync.notify;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
-import dev.kelpfs.sync.notify.NotificationQueue.RefusedException;
+import dev.kelpfs.sync.notify.NotificationQueue.RejectedException;
 import java.io.IOException;
 
 /** Sends changes to one queue. */
@@ -39,6 +39,6 @@ final class NotificationTarget implements ChangeTarget {
      */
     @Override
     public boolean isOutage(IOException failure) {
-        return !(failure instanceof RefusedException);
+        return !(failure instanceof RejectedException);
     }
 }

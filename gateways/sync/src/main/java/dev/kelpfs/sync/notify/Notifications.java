@@ -45,7 +45,7 @@ public final class Notifications implements AutoCloseable {
             Scope scope = new Scope("/", Scope.SECRETS, buckets.isEmpty() ? "/buckets" : buckets);
             for (NotificationQueue queue : queues) {
                 OffsetStore offsets = new OffsetStore(filer, ByteString.copyFromUtf8("notification." + queue.name()));
-                offsets.skipPresent(clock.instant());
+                offsets.skipExisting(clock.instant());
                 started.followers.add(ChangeFollower.start(
                         new ChangeFollower.Options(
                                 "changes", queue.name(), "notification_" + queue.name(), random.nextInt(1, Integer.MAX_VALUE), scope, 0,

@@ -1,6 +1,6 @@
 package dev.kelpfs.sync.notify;
 
-import dev.kelpfs.sync.notify.NotificationQueue.RefusedException;
+import dev.kelpfs.sync.notify.NotificationQueue.RejectedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -22,7 +22,7 @@ final class Webhook implements MessageQueue {
      * Status codes that reject the request body. All others indicate a problem with the receiver or its address, which
      * an operator can fix.
      */
-    private static final Set<Integer> REFUSALS = Set.of(400, 413, 415, 422);
+    private static final Set<Integer> REJECTION_STATUSES = Set.of(400, 413, 415, 422);
     private static final int GONE = 410;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -54,27 +54,27 @@ final class Webhook implements MessageQueue {
         int status = status(request.build());
         if (status / 100 == 2) return;
         String text = receiver + " returned " + status;
-        if (REFUSALS.contains(status)) throw new RefusedException(text + " for the change to " + key);
+        if (REJECTION_STATUSES.contains(status)) throw new RejectedException(text + " for the change to " + key);
         if (status == GONE) throw new GoneException(text + ": the receiver no longer accepts messages");
         throw new IOException(status / 100 == 3 ? text + ": the receiver has moved; set the endpoint to the new address" : text);
     }
 
     private int status(HttpRequest request) throws IOException {
         // The request timeout only covers the response headers; this one also covers the body.
-        CompletableFuture<HttpResponse<Void>> answer = http.sendAsync(request, BodyHandlers.discarding());
+        CompletableFuture<HttpResponse<Void>> response = http.sendAsync(request, BodyHandlers.discarding());
         try {
-            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();
+            return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a change");
-        } catch (TimeoutException late) {
-            throw new IOException(receiver + " did not respond within " + timeout.toSeconds() + " s", late);
+        } catch (TimeoutException timedOut) {
+            throw new IOException(receiver + " did not respond within " + timeout.toSeconds() + " s", timedOut);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause() == null ? failed : failed.getCause();
             String reason = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
             throw new IOException(receiver + " did not respond: " + reason, cause);
         } finally {
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 

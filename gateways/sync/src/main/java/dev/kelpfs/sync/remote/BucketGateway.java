@@ -57,7 +57,7 @@ public final class BucketGateway implements AutoCloseable {
         Scope scope = new Scope(buckets, List.of(), buckets);
         OffsetStore offsets = new OffsetStore(filer, offsetKey(scope));
         if (options.from.isPresent()) offsets.setOffset(WriteBack.nanos(options.from.get()));
-        offsets.skipPresent(clock.instant());
+        offsets.skipExisting(clock.instant());
         Mounts mounts = new Mounts(filer);
         BucketTarget target = new BucketTarget(
                 filer, scope.directory(), mounts, new WriteBackTarget(

@@ -48,16 +48,16 @@ final class BucketTarget implements ChangeTarget {
 
     @Override
     public void apply(Change change) throws IOException {
-        boolean isOfBucket = change.isOfDirectory() && change.paths().stream().anyMatch(this::isBucket);
-        if (isOfBucket) applyToBucket(change);
-        else if (!isOfEarlierBucket(change)) files.apply(change);
+        boolean isBucketChange = change.isDirectory() && change.paths().stream().anyMatch(this::isBucket);
+        if (isBucketChange) applyToBucket(change);
+        else if (!belongsToEarlierBucket(change)) files.apply(change);
     }
 
     /**
      * Returns whether the file's bucket was deleted and recreated after this change. The remote bucket keeps the old
      * bucket's contents and must not receive files from the new one.
      */
-    private boolean isOfEarlierBucket(Change change) throws IOException {
+    private boolean belongsToEarlierBucket(Change change) throws IOException {
         String path = change.after().or(change::before).orElseThrow().path();
         int end = path.indexOf('/', buckets.length() + 1);
         if (end < 0) return false;
@@ -87,7 +87,7 @@ final class BucketTarget implements ChangeTarget {
             }
             mounts.unmount(path, clock.instant());
         }
-        if (change.after().isPresent()) makeBucket(change, change.after().get());
+        if (change.after().isPresent()) createBucket(change, change.after().get());
     }
 
     /**
@@ -95,8 +95,8 @@ final class BucketTarget implements ChangeTarget {
      * name may exist by now, and if the change is replayed after a restart, the mount may belong to that new bucket.
      */
     private boolean hasLostBucket(Change change, String path) throws IOException {
-        boolean isLeft = change.after().isEmpty() || change.isRename();
-        if (!isLeft || !mounts.isMounted(path)) return false;
+        boolean isRemoved = change.after().isEmpty() || change.isRename();
+        if (!isRemoved || !mounts.isMounted(path)) return false;
         Optional<Origin> mounted = mounts.origin(path);
         return mounted.isPresent() ? mounted.get().changeNanos() < change.timeNanos() : filer.find(path).isEmpty();
     }
@@ -105,7 +105,7 @@ final class BucketTarget implements ChangeTarget {
         return new Origin(change.timeNanos(), created(change.after().orElseThrow().entry()));
     }
 
-    private void makeBucket(Change change, Located directory) throws IOException {
+    private void createBucket(Change change, Located directory) throws IOException {
         String name = directory.path().substring(buckets.length() + 1);
         boolean isOurs = isBucket(directory.path()) && !directory.entry().hasRemoteEntry()
                 && filer.find(directory.path()).filter(now -> created(now) == created(directory.entry())).isPresent();
@@ -126,9 +126,9 @@ final class BucketTarget implements ChangeTarget {
         if (mounts.hasBucket(storage, remote)) {
             throw new IOException("bucket " + remote + " on " + storage + " is mounted on another directory; rename " + directory.path());
         }
-        RemoteStorage at = mounts.storage(storage);
-        at.makeBucket(remote);
-        if (!at.isEmpty(remote)) {
+        RemoteStorage remoteStorage = mounts.storage(storage);
+        remoteStorage.createBucket(remote);
+        if (!remoteStorage.isEmpty(remote)) {
             throw new IOException("bucket " + remote + " on " + storage + " already contains objects, possibly from an earlier " + name + ", which would be overwritten; empty or rename it, use -createBucketWithRandomSuffix, or mount" + " it with remote.mount");
         }
         mounts.mount(directory.path(), RemoteStorageLocation.newBuilder().setName(storage).setBucket(remote).setPath("/").build(),

@@ -34,7 +34,7 @@ public final class BucketUpdate implements AutoCloseable {
     private final Mounts mounts;
     private final String directory;
     /** Location of the objects; its key is their common key prefix. */
-    private final Location place;
+    private final Location location;
     private final String buckets;
     private final VersionedObjects versions;
     private final WriteBackTarget target;
@@ -43,11 +43,11 @@ public final class BucketUpdate implements AutoCloseable {
     private final Set<String> present = new HashSet<>();
     private final List<String> uploads = new ArrayList<>();
 
-    private BucketUpdate(FilerClient filer, Mounts mounts, String directory, Location place, String buckets, Ticker ticker) {
+    private BucketUpdate(FilerClient filer, Mounts mounts, String directory, Location location, String buckets, Ticker ticker) {
         this.filer = filer;
         this.mounts = mounts;
         this.directory = directory;
-        this.place = place;
+        this.location = location;
         this.buckets = buckets;
         this.versions = new VersionedObjects(filer, buckets);
         this.target = new WriteBackTarget(filer, mounts, new ByteRate(0, ticker), buckets);
@@ -82,8 +82,8 @@ public final class BucketUpdate implements AutoCloseable {
     }
 
     private void readObjects() throws IOException {
-        mounts.storage(place.storage()).list(place.bucket(), place.key(), object -> {
-            String path = directory + "/" + object.key().substring(place.key().length());
+        mounts.storage(location.storage()).list(location.bucket(), location.key(), object -> {
+            String path = directory + "/" + object.key().substring(location.key().length());
             if (isPath(path)) objects.put(path, object.etag());
         });
     }
@@ -113,8 +113,8 @@ public final class BucketUpdate implements AutoCloseable {
     }
 
     private void compare(String path, Entry file, boolean replaces, Predicate<Entry> isWanted) {
-        boolean isThere = objects.containsKey(path);
-        if ((!isThere || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file)) uploads.add(path);
+        boolean existsRemotely = objects.containsKey(path);
+        if ((!existsRemotely || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file)) uploads.add(path);
     }
 
     /** Returns the paths of the files to upload. */
@@ -130,7 +130,7 @@ public final class BucketUpdate implements AutoCloseable {
         Set<String> unneeded = new TreeSet<>(objects.keySet());
         unneeded.removeAll(present);
         if (unneeded.isEmpty()) return List.of();
-        String known = place.attribute();
+        String known = location.attribute();
         ScopeWalk.visit(filer, new Scope("/", List.of(), buckets), (found, bytes) -> {
             String object = found.entry().getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
             if (EntryContent.isRemoteOnly(found.entry()) && object.startsWith(known)) {

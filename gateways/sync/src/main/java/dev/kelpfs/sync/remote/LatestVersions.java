@@ -34,7 +34,7 @@ final class LatestVersions {
     private final VersionedObjects versions;
     private final RemovedVersions removed = new RemovedVersions();
     /** Per-object locks, striped by hash. */
-    private final Object[] objects = new Object[64];
+    private final Object[] objectLocks = new Object[64];
 
     /**
      * Creates an instance.
@@ -46,7 +46,7 @@ final class LatestVersions {
         this.mounts = mounts;
         this.rate = rate;
         this.versions = new VersionedObjects(filer, buckets);
-        Arrays.setAll(objects, i -> new Object());
+        Arrays.setAll(objectLocks, i -> new Object());
     }
 
     /**
@@ -55,13 +55,13 @@ final class LatestVersions {
      * @return false if the change does not affect a versioned object
      */
     boolean apply(Change change) throws IOException {
-        if (change.before().isPresent() && !change.isOfDirectory()) {
+        if (change.before().isPresent() && !change.isDirectory()) {
             Located before = change.before().get();
             versions.objectOf(before.path(), false).ifPresent(object -> removed.add(object, before.entry()));
         }
-        boolean isOfVersions = false;
-        for (String path : change.paths()) isOfVersions |= apply(path, change.isOfDirectory(), change.after().isEmpty(), true);
-        return isOfVersions;
+        boolean isVersioned = false;
+        for (String path : change.paths()) isVersioned |= apply(path, change.isDirectory(), change.after().isEmpty(), true);
+        return isVersioned;
     }
 
     /** Like {@link #apply(Change)}, but for an existing entry. */
@@ -73,28 +73,28 @@ final class LatestVersions {
         Optional<String> object = versions.objectOf(path, isDirectory);
         // Each new version also updates the directory, which points to the latest one. A deleted version may still be
         // in remote storage, which only its own change event reveals.
-        boolean decides = object.isPresent() && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
-        if (decides) bringUpToDate(object.get(), deletes);
+        boolean affectsLatest = object.isPresent() && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
+        if (affectsLatest) bringUpToDate(object.get(), deletes);
         return object.isPresent();
     }
 
     private void bringUpToDate(String object, boolean deletes) throws IOException {
         Optional<Location> target = mounts.now().locate(object);
         if (target.isEmpty()) return;
-        Location place = target.get();
-        synchronized (objects[Math.floorMod(object.hashCode(), objects.length)]) {
+        Location location = target.get();
+        synchronized (objectLocks[Math.floorMod(object.hashCode(), objectLocks.length)]) {
             Optional<Entry> latest = versions.latest(object);
             if (latest.isEmpty() && !deletes) return;
-            RemoteStorage storage = mounts.storage(place.storage());
-            Optional<RemoteObject> there = storage.find(place.bucket(), place.key());
-            if (there.isPresent() && latest.filter(version -> hasTag(version, there.get().etag())).isPresent()) return;
-            if (there.isPresent() && !isFromHere(object, there.get())) {
+            RemoteStorage storage = mounts.storage(location.storage());
+            Optional<RemoteObject> remote = storage.find(location.bucket(), location.key());
+            if (remote.isPresent() && latest.filter(version -> hasTag(version, remote.get().etag())).isPresent()) return;
+            if (remote.isPresent() && !wasUploadedLocally(object, remote.get())) {
                 LOG.warn("{} changed locally, but its object {} was replaced on {}; keeping the remote object",
-                        object, place.attribute(), place.storage());
+                        object, location.attribute(), location.storage());
             } else if (latest.isPresent()) {
-                upload(storage, object, latest.get(), place);
-            } else if (there.isPresent()) {
-                storage.delete(place.bucket(), place.key());
+                upload(storage, object, latest.get(), location);
+            } else if (remote.isPresent()) {
+                storage.delete(location.bucket(), location.key());
             }
         }
     }
@@ -107,7 +107,7 @@ final class LatestVersions {
     boolean upload(String object) throws IOException {
         Optional<String> known = versions.objectOf(object, false);
         if (known.isEmpty()) return false;
-        synchronized (objects[Math.floorMod(object.hashCode(), objects.length)]) {
+        synchronized (objectLocks[Math.floorMod(object.hashCode(), objectLocks.length)]) {
             Optional<Entry> latest = versions.latest(object);
             Optional<Location> target = mounts.now().locate(object);
             if (latest.isPresent() && target.isPresent()) {
@@ -117,25 +117,25 @@ final class LatestVersions {
         return true;
     }
 
-    private void upload(RemoteStorage storage, String object, Entry version, Location place) throws IOException {
+    private void upload(RemoteStorage storage, String object, Entry version, Location location) throws IOException {
         if (EntryContent.isEncryptedByGateway(version)) {
             throw new IOException(object + " is encrypted by the S3 gateway and can only be read through it");
         }
-        ObjectUpload.put(storage, place.bucket(), place.key(), (offset, length) -> rate.limit(filer.data().open(version, offset, length)),
+        ObjectUpload.put(storage, location.bucket(), location.key(), (offset, length) -> rate.limit(filer.data().open(version, offset, length)),
                 EntryContent.size(version), version.getAttributes().getMime());
     }
 
-    private boolean isFromHere(String object, RemoteObject there) throws IOException {
-        return removed.contains(object, there) || versions.hasVersion(object, version ->
-                EntryContent.size(version) == there.bytes() && (hasOpaqueTag(there) || hasTag(version, there.etag())));
+    private boolean wasUploadedLocally(String object, RemoteObject remote) throws IOException {
+        return removed.contains(object, remote) || versions.hasVersion(object, version ->
+                EntryContent.size(version) == remote.bytes() && (hasOpaqueTag(remote) || hasTag(version, remote.etag())));
     }
 
     /**
      * Returns whether an object's ETag is not a content hash, either because of a multipart upload or because the
      * storage uses another kind of ETag.
      */
-    static boolean hasOpaqueTag(RemoteObject there) {
-        return !MD5.matcher(there.etag()).matches();
+    static boolean hasOpaqueTag(RemoteObject remote) {
+        return !MD5.matcher(remote.etag()).matches();
     }
 
     /** Returns the ETag recorded by the S3 gateway, or an empty string if there is none. */

@@ -100,7 +100,7 @@ final class Mounts implements AutoCloseable {
     }
 
     /** Returns the remote location of a mounted directory, for logs and status. */
-    String nameOf(String directory) throws IOException {
+    String locationLabel(String directory) throws IOException {
         RemoteStorageLocation location = now().all().get(directory);
         return location == null ? "" : location.getName() + "/" + location.getBucket() + location.getPath();
     }

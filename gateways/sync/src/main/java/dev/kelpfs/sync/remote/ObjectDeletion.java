@@ -26,9 +26,9 @@ final class ObjectDeletion {
 
     private final FilerClient filer;
     private final Mounts mounts;
-    private final ObjectNotes notes;
+    private final RemoteEntryUpdater notes;
 
-    ObjectDeletion(FilerClient filer, Mounts mounts, ObjectNotes notes) {
+    ObjectDeletion(FilerClient filer, Mounts mounts, RemoteEntryUpdater notes) {
         this.filer = filer;
         this.mounts = mounts;
         this.notes = notes;
@@ -39,22 +39,22 @@ final class ObjectDeletion {
      *
      * @param removed a file that is no longer in the mounted directory
      */
-    void follow(Change change, Located gone) throws IOException {
-        Entry file = gone.entry();
+    void onFileRemoved(Change change, Located removed) throws IOException {
+        Entry file = removed.entry();
         String etag = file.getRemoteEntry().getRemoteETag();
         if (file.getIsDirectory() || etag.isEmpty()) return;
         RemoteMounts now = mounts.now();
-        Optional<String> mount = now.directoryOf(gone.path());
-        if (mount.isEmpty() || filer.find(gone.path()).isPresent()) return;
+        Optional<String> mount = now.directoryOf(removed.path());
+        if (mount.isEmpty() || filer.find(removed.path()).isPresent()) return;
         // Files that were removed by unmounting the directory must not be deleted from remote storage.
         Optional<Entry> directory = filer.find(mount.get());
         if (directory.isEmpty() || !isAfterMount(change, directory.get().getAttributes())) return;
         // All hard links to a file share its object metadata, which may refer to a different link.
         boolean isLink = !file.getHardLinkId().isEmpty();
-        Location object = (isLink ? now.locate(gone.path()) : now.locate(gone.path(), file)).orElseThrow();
-        if (hasNoReader(change, file, object)) deleteIfSame(object, etag);
+        Location object = (isLink ? now.locate(removed.path()) : now.locate(removed.path(), file)).orElseThrow();
+        if (isUnreferenced(change, file, object)) deleteIfSame(object, etag);
         else LOG.warn("keeping {} on {}: {} was not deleted but exists under another name, which may still need the" + " object", object.attribute(), object.storage(),
-                gone.path());
+                removed.path());
     }
 
     /**
@@ -66,8 +66,8 @@ final class ObjectDeletion {
         return change.timeNanos() > EpochNanos.of(directory.getCrtime(), directory.getCrtimeNs());
     }
 
-    private boolean hasNoReader(Change change, Entry file, Location object) throws IOException {
-        if (change.leftTo().isPresent()) return isOnItsOwn(change.leftTo().get(), file, object);
+    private boolean isUnreferenced(Change change, Entry file, Location object) throws IOException {
+        if (change.movedTo().isPresent()) return detachMovedFile(change.movedTo().get(), file, object);
         if (file.getHardLinkId().isEmpty()) return change.deletesData();
         ByteString others = filer.value(file.getHardLinkId());
         return others.isEmpty() || !needs(Entry.parseFrom(others), object);
@@ -83,7 +83,7 @@ final class ObjectDeletion {
      *
      * @return false if the file no longer exists
      */
-    private boolean isOnItsOwn(String path, Entry file, Location object) throws IOException {
+    private boolean detachMovedFile(String path, Entry file, Location object) throws IOException {
         Optional<Entry> found = filer.find(path);
         boolean isSame = found.isPresent() && found.get().getAttributes().getInode() == file.getAttributes().getInode();
         if (!isSame) return false;

@@ -11,13 +11,13 @@ import java.util.Map;
  * distinguishes it from an object written by another client. Thread-safe.
  */
 final class RemovedVersions {
-    private static final int MOST = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     /** A removed version with its S3 gateway and filer ETags, each empty if unknown. */
     private record Version(String object, long bytes, String gatewayTag, String filerTag) {
-        boolean is(String object, RemoteObject there) {
-            boolean hasTag = there.etag().equals(gatewayTag) || there.etag().equals(filerTag);
-            return this.object.equals(object) && bytes == there.bytes() && (hasTag || LatestVersions.hasOpaqueTag(there));
+        boolean matches(String object, RemoteObject remote) {
+            boolean hasTag = remote.etag().equals(gatewayTag) || remote.etag().equals(filerTag);
+            return this.object.equals(object) && bytes == remote.bytes() && (hasTag || LatestVersions.hasOpaqueTag(remote));
         }
     }
 
@@ -26,7 +26,7 @@ final class RemovedVersions {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Version, Boolean> eldest) {
-            return size() > MOST;
+            return size() > MAX_ENTRIES;
         }
     };
 
@@ -37,7 +37,7 @@ final class RemovedVersions {
                 object, EntryContent.size(version), LatestVersions.gatewayTag(version), EntryContent.etag(version).orElse("")), true);
     }
 
-    synchronized boolean contains(String object, RemoteObject there) {
-        return versions.keySet().stream().anyMatch(version -> version.is(object, there));
+    synchronized boolean contains(String object, RemoteObject remote) {
+        return versions.keySet().stream().anyMatch(version -> version.matches(object, remote));
     }
 }

@@ -10,14 +10,14 @@ import java.util.Map;
  * Thread-safe.
  */
 final class ReplacedObjects {
-    private static final int MOST = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     private final Map<String, String> etags = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > MOST;
+            return size() > MAX_ENTRIES;
         }
     };
 

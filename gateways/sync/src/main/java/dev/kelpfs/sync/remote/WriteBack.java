@@ -56,7 +56,7 @@ public final class WriteBack implements AutoCloseable {
         if (from.isPresent()) offsets.setOffset(nanos(from.get()));
         ChangeFollower follower = ChangeFollower.start(
                 new ChangeFollower.Options(
-                        scope.directory(), mounts.nameOf(scope.directory()), "filer.remote.sync", random.nextInt(1, Integer.MAX_VALUE),
+                        scope.directory(), mounts.locationLabel(scope.directory()), "filer.remote.sync", random.nextInt(1, Integer.MAX_VALUE),
                         scope, RemoteMounts.SIGNATURE, PARALLEL),
                 filer, new WriteBackTarget(filer, mounts, new ByteRate(bytesPerSecond, ticker), scope.buckets()), offsets, clock, ticker);
         return new WriteBack(follower, mounts, scope.directory());

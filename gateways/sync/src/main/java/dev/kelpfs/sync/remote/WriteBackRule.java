@@ -26,14 +26,14 @@ final class WriteBackRule {
     static Action decide(Entry file, Location target) {
         if (!file.hasRemoteEntry()) return Action.UPLOAD;
         RemoteEntry remote = file.getRemoteEntry();
-        if (RemoteMounts.isChangedHere(file) && (isHere(file) || remote.getRemoteSize() == 0)) return Action.UPLOAD;
+        if (RemoteMounts.hasLocalChanges(file) && (hasLocalContent(file) || remote.getRemoteSize() == 0)) return Action.UPLOAD;
         String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
         // Files mounted by SeaweedFS lack this attribute; their object key follows from the path.
         return known.isEmpty() || known.equals(target.attribute()) ? Action.NOTHING : Action.MOVE;
     }
 
     /** Returns whether the content is stored in the cluster rather than only in remote storage. */
-    static boolean isHere(Entry file) {
+    static boolean hasLocalContent(Entry file) {
         return file.getChunksCount() > 0 || !file.getContent().isEmpty();
     }
 }

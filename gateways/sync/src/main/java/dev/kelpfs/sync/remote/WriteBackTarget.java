@@ -31,7 +31,7 @@ final class WriteBackTarget implements ChangeTarget {
     private final FilerClient filer;
     private final Mounts mounts;
     private final ByteRate rate;
-    private final ObjectNotes notes;
+    private final RemoteEntryUpdater entryUpdater;
     private final ObjectDeletion deletion;
     private final LatestVersions versions;
     private final ReplacedObjects replaced = new ReplacedObjects();
@@ -46,8 +46,8 @@ final class WriteBackTarget implements ChangeTarget {
         this.filer = filer;
         this.mounts = mounts;
         this.rate = rate;
-        this.notes = new ObjectNotes(filer);
-        this.deletion = new ObjectDeletion(filer, mounts, notes);
+        this.entryUpdater = new RemoteEntryUpdater(filer);
+        this.deletion = new ObjectDeletion(filer, mounts, entryUpdater);
     }
 
     @Override
@@ -67,7 +67,7 @@ final class WriteBackTarget implements ChangeTarget {
         if (versions.apply(change)) return;
         change.before().ifPresent(replaced::add);
         if (change.after().isPresent()) put(change.after().get(), change.timeNanos() / EpochNanos.PER_SECOND);
-        else deletion.follow(change, change.before().orElseThrow());
+        else deletion.onFileRemoved(change, change.before().orElseThrow());
     }
 
     /** Uploads a file or an object's latest version, overwriting whatever the storage has under its key. */
@@ -76,10 +76,10 @@ final class WriteBackTarget implements ChangeTarget {
         Optional<Entry> file = filer.find(path).filter(entry -> !entry.getIsDirectory());
         if (file.isEmpty()) return;
         if (EntryContent.isRemoteOnly(file.get())) throw new IOException(path + " has no local content, and its remote object is missing");
-        Location place = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
-        Location known = mounts.now().locate(path, file.get()).orElse(place);
-        upload(mounts.storage(place.storage()), path, file.get(), place);
-        if (!known.equals(place)) deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
+        Location location = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
+        Location known = mounts.now().locate(path, file.get()).orElse(location);
+        upload(mounts.storage(location.storage()), path, file.get(), location);
+        if (!known.equals(location)) deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
     }
 
     /** Deletes an object, unless it was replaced or a file references it. */
@@ -106,7 +106,7 @@ final class WriteBackTarget implements ChangeTarget {
                 return;
             }
             case UPLOAD -> {
-                if (!isOverruled(storage, file, entry, target.get(), changedSeconds)) upload(storage, file.path(), entry, target.get());
+                if (!isSuperseded(storage, file, entry, target.get(), changedSeconds)) upload(storage, file.path(), entry, target.get());
             }
             case MOVE -> move(storage, file.path(), entry, known, target.get());
         }
@@ -117,7 +117,7 @@ final class WriteBackTarget implements ChangeTarget {
     private void move(RemoteStorage storage, String path, Entry entry, Location known, Location target) throws IOException {
         boolean isSameBucket = known.storage().equals(target.storage()) && known.bucket().equals(target.bucket());
         Optional<RemoteObject> copy = isSameBucket ? storage.copy(known.bucket(), known.key(), target.key()) : Optional.empty();
-        if (copy.isPresent()) note(path, entry, target, copy.get());
+        if (copy.isPresent()) recordObject(path, entry, target, copy.get());
         else upload(storage, path, filer.withContent(path, entry), target);
     }
 
@@ -127,18 +127,18 @@ final class WriteBackTarget implements ChangeTarget {
      *
      * @param file the file as of the change; it may have been uploaded before a crash
      */
-    private boolean isOverruled(RemoteStorage storage, Located file, Entry entry, Location target, long changedSeconds) throws IOException {
-        Optional<RemoteObject> there = storage.find(target.bucket(), target.key());
-        if (there.isEmpty()) return false;
-        String etag = there.get().etag();
+    private boolean isSuperseded(RemoteStorage storage, Located file, Entry entry, Location target, long changedSeconds) throws IOException {
+        Optional<RemoteObject> remote = storage.find(target.bucket(), target.key());
+        if (remote.isEmpty()) return false;
+        String etag = remote.get().etag();
         boolean isKnown = etag.equals(entry.getRemoteEntry().getRemoteETag()) || replaced.contains(file.path(), etag)
                 || EntryContent.etag(file.entry()).filter(etag::equals).isPresent()
                 || EntryContent.etag(entry).filter(etag::equals).isPresent();
         if (isKnown) return false;
-        boolean isLater = there.get().modifiedEpochSeconds() > changedSeconds;
+        boolean isLater = remote.get().modifiedEpochSeconds() > changedSeconds;
         LOG.warn("conflict: {} changed locally and its object {} was replaced on {}; keeping the newer {}",
                 file.path(), target.attribute(), target.storage(), isLater ? "remote object" : "local file");
-        if (isLater) notes.takesContent(file.path(), entry, target, there.get());
+        if (isLater) entryUpdater.adoptRemoteContent(file.path(), entry, target, remote.get());
         return isLater;
     }
 
@@ -149,18 +149,18 @@ final class WriteBackTarget implements ChangeTarget {
         RemoteObject object = ObjectUpload.put(
                 storage, target.bucket(), target.key(), (offset, length) -> rate.limit(filer.data().open(entry, offset, length)),
                 EntryContent.size(entry), entry.getAttributes().getMime());
-        note(path, entry, target, object);
+        recordObject(path, entry, target, object);
     }
 
     /** Records the object in the file's entry. If the file was deleted in the meantime, deletes the object too. */
-    private void note(String path, Entry entry, Location target, RemoteObject object) throws IOException {
-        switch (notes.hasContent(path, entry, target, object)) {
+    private void recordObject(String path, Entry entry, Location target, RemoteObject object) throws IOException {
+        switch (entryUpdater.markInSync(path, entry, target, object)) {
             case STORED -> { }
             case DELETED -> deletion.deleteIfSame(target, object.etag());
             case CHANGED -> {
                 // The event for that change will follow.
                 Optional<Entry> now = filer.find(path).filter(file -> !file.getIsDirectory() && !EntryContent.isRemoteOnly(file));
-                if (now.isPresent()) notes.hasEarlierContent(path, now.get(), target, object);
+                if (now.isPresent()) entryUpdater.markStale(path, now.get(), target, object);
             }
         }
     }

@@ -46,7 +46,7 @@ public final class Verification {
     private final long newestSeconds;
     private final Consumer<Difference> report;
     private final Map<Kind, Long> differences = new EnumMap<>(Kind.class);
-    private Runnable watcher = () -> { };
+    private Runnable progressListener = () -> { };
     private long directories;
     private long files;
     private long recent;
@@ -71,8 +71,8 @@ public final class Verification {
      *
      * @param listener called for each name that is compared
      */
-    public Verification watchedBy(Runnable eachName) {
-        watcher = eachName;
+    public Verification withProgressListener(Runnable listener) {
+        progressListener = listener;
         return this;
     }
 
@@ -89,47 +89,47 @@ public final class Verification {
         return new Summary(directories, files, recent, differences);
     }
 
-    private void compare(String inA, String inB) throws IOException {
-        Cursor ofA = new Cursor(a.filer, inA);
-        Cursor ofB = new Cursor(b.filer, inB);
-        while (ofA.current != null || ofB.current != null) {
-            watcher.run();
-            int order = ofA.current == null ? 1 : ofB.current == null ? -1 : ORDER.compare(ofA.current, ofB.current);
+    private void compare(String directoryA, String directoryB) throws IOException {
+        Cursor cursorA = new Cursor(a.filer, directoryA);
+        Cursor cursorB = new Cursor(b.filer, directoryB);
+        while (cursorA.current != null || cursorB.current != null) {
+            progressListener.run();
+            int order = cursorA.current == null ? 1 : cursorB.current == null ? -1 : ORDER.compare(cursorA.current, cursorB.current);
             if (order < 0) {
-                alone(Kind.MISSING, a.filer, inA, ofA.take());
+                reportUnmatched(Kind.MISSING, a.filer, directoryA, cursorA.take());
             } else if (order > 0) {
-                alone(Kind.ONLY_IN_B, b.filer, inB, ofB.take());
+                reportUnmatched(Kind.ONLY_IN_B, b.filer, directoryB, cursorB.take());
             } else {
-                both(inA, ofA.take(), inB, ofB.take());
+                compareEntries(directoryA, cursorA.take(), directoryB, cursorB.take());
             }
         }
     }
 
-    private void both(String inA, Entry entryA, String inB, Entry entryB) throws IOException {
-        String path = child(inA, entryA);
+    private void compareEntries(String directoryA, Entry entryA, String directoryB, Entry entryB) throws IOException {
+        String path = child(directoryA, entryA);
         if (entryA.getIsDirectory() != entryB.getIsDirectory()) {
-            alone(Kind.MISSING, a.filer, inA, entryA);
-            alone(Kind.ONLY_IN_B, b.filer, inB, entryB);
+            reportUnmatched(Kind.MISSING, a.filer, directoryA, entryA);
+            reportUnmatched(Kind.ONLY_IN_B, b.filer, directoryB, entryB);
         } else if (entryA.getIsDirectory()) {
             directories++;
-            if (!path.equals(SYSTEM)) compare(path, child(inB, entryB));
+            if (!path.equals(SYSTEM)) compare(path, child(directoryB, entryB));
         } else if (!isRecent(entryA) && !isRecent(entryB)) {
             files++;
             Optional<Kind> kind = Difference.between(entryA, entryB);
-            if (kind.isPresent()) found(new Difference(kind.get(), path, Optional.of(entryA), Optional.of(entryB)));
+            if (kind.isPresent()) recordDifference(new Difference(kind.get(), path, Optional.of(entryA), Optional.of(entryB)));
         }
     }
 
     /** Reports an entry that exists on only one side, along with all entries below it. */
-    private void alone(Kind kind, FilerClient filer, String directory, Entry entry) throws IOException {
+    private void reportUnmatched(Kind kind, FilerClient filer, String directory, Entry entry) throws IOException {
         if (kind == Kind.ONLY_IN_B && isOneWay) return;
         String path = child(directory, entry);
         if (path.equals(SYSTEM) || (!entry.getIsDirectory() && isRecent(entry))) return;
-        Optional<Entry> there = Optional.of(entry);
-        found(kind == Kind.MISSING
-                ? new Difference(kind, path, there, Optional.empty()) : new Difference(kind, path, Optional.empty(), there));
+        Optional<Entry> present = Optional.of(entry);
+        recordDifference(kind == Kind.MISSING
+                ? new Difference(kind, path, present, Optional.empty()) : new Difference(kind, path, Optional.empty(), present));
         if (!entry.getIsDirectory()) return;
-        for (Cursor below = new Cursor(filer, path); below.current != null; ) alone(kind, filer, path, below.take());
+        for (Cursor below = new Cursor(filer, path); below.current != null; ) reportUnmatched(kind, filer, path, below.take());
     }
 
     private boolean isRecent(Entry file) {
@@ -138,7 +138,7 @@ public final class Verification {
         return isRecent;
     }
 
-    private void found(Difference difference) {
+    private void recordDifference(Difference difference) {
         differences.merge(difference.kind(), 1L, Long::sum);
         report.accept(difference);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class BackupOffsetTest {
     /** Otherwise a second backup would start at the first one's offset and miss all older files. */
     @Test
-    void eachBackupHasAnOffsetOfItsOwn() throws IOException {
+    void eachBackupHasSeparateOffset() throws IOException {
         RemoteConf cloud = RemoteConf.newBuilder().setName("c").setType("s3").setS3Endpoint("http://127.0.0.1:1").build();
         try (RemoteStorage storage = RemoteStorages.open(cloud, EndpointPolicy.ANY);
                 Sink local = new LocalSink(new MemoryDisk(), Path.of("/backup"))) {

@@ -47,7 +47,7 @@ class BackupTargetTest {
         }
 
         @Override
-        public void makeDirectory(String path, Entry entry) {
+        public void createDirectory(String path, Entry entry) {
             // Directories are implicit in the paths.
         }
 
@@ -67,26 +67,26 @@ class BackupTargetTest {
         }
     }
 
-    private final FilerClient nobody = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse("localhost:1")));
+    private final FilerClient unusedFiler = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse("localhost:1")));
     private final FilesOnly sink = new FilesOnly();
     private final BackupTarget target = new BackupTarget(
-            nobody, new Scope("/", List.of(), "/buckets"), new SinkPaths(path -> false, Optional.empty()), sink, true,
+            unusedFiler, new Scope("/", List.of(), "/buckets"), new SinkPaths(path -> false, Optional.empty()), sink, true,
             new ByteRate(0, Ticker.system()), 0);
 
     @AfterEach
     void close() {
-        nobody.close();
+        unusedFiler.close();
     }
 
     @Test
-    void theSettingsOfABucketAreNoFile() throws IOException {
+    void doesNotCopyBucketSettingsAsFile() throws IOException {
         Entry bucket = Entry.newBuilder().setName("photos").setIsDirectory(true).setContent(ByteString.copyFromUtf8("tags")).build();
         target.copy(new Located("/buckets/photos", bucket));
         assertThat(sink.paths).isEmpty();
     }
 
     @Test
-    void aFileThatIsADirectoryTooComesAndGoes() throws IOException {
+    void tracksEntryThatIsBothFileAndDirectory() throws IOException {
         Located both = new Located("/a", Entry.newBuilder().setName("a").setIsDirectory(true).setContent(ByteString.copyFromUtf8("bytes"))
                 .setAttributes(FuseAttributes.newBuilder().setFileSize(5)).build());
         target.apply(new Change(1, Optional.empty(), Optional.of(both), List.of()));

@@ -35,7 +35,7 @@ class LocalSinkTest {
     private final LocalSink sink = new LocalSink(disk, ROOT);
 
     @Test
-    void aFileIsStoredWithItsTime() throws IOException {
+    void storesFileWithModificationTime() throws IOException {
         sink.put("a/b/f", FILE, text("hello"));
 
         assertThat(read("a/b/f")).isEqualTo("hello");
@@ -45,7 +45,7 @@ class LocalSinkTest {
     }
 
     @Test
-    void aDirectoryKeepsItsId() throws IOException {
+    void directoryIdIsStable() throws IOException {
         String id = sink.id(false, random);
         assertThat(id).isNotEmpty();
         assertThat(new LocalSink(disk, ROOT).id(true, random)).isEqualTo(id);
@@ -56,18 +56,18 @@ class LocalSinkTest {
     }
 
     @Test
-    void aBackupMustBeWhereItIsExpected() throws IOException {
+    void failsIfExpectedBackupIsMissing() throws IOException {
         assertThatThrownBy(() -> sink.id(true, random)).isInstanceOf(IOException.class).hasMessageContaining("/backup is empty");
         sink.put("f", FILE, text("from a release that gave no ids"));
         assertThat(sink.id(true, random)).isNotEmpty();
     }
 
     @Test
-    void onlyThoseMayReadWhoMayReadTheOriginal() throws IOException {
+    void preservesReadPermissions() throws IOException {
         try (TestDirectory directory = TestDirectory.create("permissions")) {
             LocalSink real = new LocalSink(RealDisk.create(), directory.path());
-            real.makeDirectory("d", withMode(0550));
-            real.makeDirectory("open", withMode(0777));
+            real.createDirectory("d", withMode(0550));
+            real.createDirectory("open", withMode(0777));
             real.put("d/private", withMode(0600), text("hello"));
             real.put("d/shared", withMode(0640), text("hello"));
             assertThat(permissions(directory.resolve("d"))).as("must stay writable for later changes").isEqualTo("rwxr-x---");
@@ -86,7 +86,7 @@ class LocalSinkTest {
     }
 
     @Test
-    void aBrokenReadLeavesTheOldFile() throws IOException {
+    void failedReadKeepsOldFile() throws IOException {
         sink.put("f", FILE, text("hello"));
         InputStream broken = new InputStream() {
             @Override
@@ -111,7 +111,7 @@ class LocalSinkTest {
     }
 
     @Test
-    void pathsDoNotLeaveTheBackup() {
+    void pathsCannotEscapeBackup() {
         SinkPaths plain = new SinkPaths(path -> path.endsWith(".tmp"), Optional.empty());
         assertThat(plain.of("a/f", FILE)).contains("a/f");
         assertThat(plain.of("a/f.tmp", FILE)).isEmpty();

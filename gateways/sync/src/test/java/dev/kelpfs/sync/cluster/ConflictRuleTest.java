@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ConflictRuleTest {
     @Test
-    void bothClustersDecideAlike() {
+    void bothClustersPickSameWinner() {
         for (long time = 1; time <= 3; time++) {
             for (long other = 1; other <= 3; other++) {
                 boolean here = ConflictRule.wins(time, 7, other, 9);
@@ -20,7 +20,7 @@ class ConflictRuleTest {
 
     /** SeaweedFS tools must be able to resume from the same offset. */
     @Test
-    void theOffsetKeyIsThatOfTheReference() {
+    void offsetKeyMatchesSeaweed() {
         assertThat(ClusterSync.offsetKey("/", 0x01020304)).isEqualTo(ByteString.copyFromUtf8("sync.\u0001\u0002\u0003\u0004"));
         assertThat(ClusterSync.offsetKey("/buckets/x", 1)).isEqualTo(ByteString.copyFromUtf8("sync./buckets/x\0\0\0\u0001"));
     }

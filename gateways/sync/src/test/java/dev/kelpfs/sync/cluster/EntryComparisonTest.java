@@ -15,13 +15,13 @@ class EntryComparisonTest {
             FileChunk.newBuilder().setFileId("7,02aabbccdd").setSourceFileId("3,01637037d6").setSize(5).build();
 
     @Test
-    void aCopyIsKnownFromBothSides() {
+    void detectsCopyInBothDirections() {
         assertThat(EntryComparison.isCopy(file(ORIGINAL, 100), file(COPY, 100))).isTrue();
         assertThat(EntryComparison.isCopy(file(COPY, 100), file(ORIGINAL, 100))).isTrue();
     }
 
     @Test
-    void whatWasChangedSinceIsNoCopy() {
+    void modifiedEntryIsNotACopy() {
         assertThat(EntryComparison.isCopy(file(ORIGINAL, 100), file(COPY, 101))).isFalse();
         FileChunk other = COPY.toBuilder().setSourceFileId("3,02637037d6").build();
         assertThat(EntryComparison.isCopy(file(ORIGINAL, 100), file(other, 100))).isFalse();
@@ -29,7 +29,7 @@ class EntryComparisonTest {
     }
 
     @Test
-    void theIdOfAChunkHasTwoForms() {
+    void acceptsBothChunkIdForms() {
         FileChunk asText = ORIGINAL.toBuilder().clearFid().setFileId("3,01637037d6").build();
         assertThat(EntryComparison.isSame(file(ORIGINAL, 100), file(asText, 100))).isTrue();
         assertThat(EntryComparison.isSame(file(ORIGINAL, 100), file(COPY, 100))).isFalse();

@@ -8,21 +8,21 @@ class AttemptsTest {
     private final Attempts attempts = new Attempts();
 
     @Test
-    void aRefusedChangeIsSetApartSoon() {
+    void rejectedChangeIsDeferredQuickly() {
         assertThat(attempts.failed(false, 0)).isFalse();
         assertThat(attempts.failed(false, 0)).isFalse();
-        assertThat(attempts.isRefused()).isTrue();
+        assertThat(attempts.isRejected()).isTrue();
         assertThat(attempts.failed(false, 0)).isTrue();
     }
 
     @Test
-    void aTargetThatTakesNothingIsWaitedFor() {
+    void keepsRetryingDuringTargetOutage() {
         for (int i = 0; i < 1000; i++) assertThat(attempts.failed(true, 5)).isFalse();
-        assertThat(attempts.isRefused()).isFalse();
+        assertThat(attempts.isRejected()).isFalse();
     }
 
     @Test
-    void aChangeThatAllOthersOvertakeIsSetApart() {
+    void defersChangeThatFailsWhileOthersSucceed() {
         for (int i = 0; i < 8; i++) assertThat(attempts.failed(true, i)).as("attempt " + i).isFalse();
         assertThat(attempts.failed(true, 8)).isTrue();
     }

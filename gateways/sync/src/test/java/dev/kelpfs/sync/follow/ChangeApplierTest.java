@@ -32,22 +32,22 @@ class ChangeApplierTest {
      * Accepts every path except one, which fails as if the target were down. Another path blocks until it is released.
      */
     private static final class Target implements ChangeTarget {
-        private final Set<String> taken = ConcurrentHashMap.newKeySet();
-        private final CountDownLatch slowBegins = new CountDownLatch(1);
-        private final CountDownLatch slowEnds = new CountDownLatch(1);
+        private final Set<String> applied = ConcurrentHashMap.newKeySet();
+        private final CountDownLatch slowStarted = new CountDownLatch(1);
+        private final CountDownLatch slowReleased = new CountDownLatch(1);
 
         @Override
         public void apply(Change change) throws IOException {
             String path = change.paths().getFirst();
             if (path.equals(BAD)) throw new IOException("HTTP 500");
-            if (path.equals(SLOW)) awaitEnd();
-            taken.add(path);
+            if (path.equals(SLOW)) awaitRelease();
+            applied.add(path);
         }
 
-        private void awaitEnd() throws IOException {
-            slowBegins.countDown();
+        private void awaitRelease() throws IOException {
+            slowStarted.countDown();
             try {
-                slowEnds.await();
+                slowReleased.await();
             } catch (InterruptedException stopping) {
                 throw new InterruptedIOException();
             }
@@ -69,7 +69,7 @@ class ChangeApplierTest {
      * must be able to get the slot in the meantime.
      */
     @Test
-    void aRefusedChangeHoldsNoSlotWhileItWaits() throws Exception {
+    void rejectedChangeReleasesSlotDuringBackoff() throws Exception {
         Target target = new Target();
         CountDownLatch firstFailure = new CountDownLatch(1);
         CountDownLatch others = new CountDownLatch(1);
@@ -82,19 +82,19 @@ class ChangeApplierTest {
             @Override
             public void sleep(Duration time) throws InterruptedException {
                 firstFailure.countDown();
-                if (!target.taken.isEmpty()) others.await();
+                if (!target.applied.isEmpty()) others.await();
             }
         };
-        FilerClientOptions nobody = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
-        try (FilerClient source = FilerClient.connect(nobody); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        FilerClientOptions unusedFiler = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
+        try (FilerClient source = FilerClient.connect(unusedFiler); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ChangeApplier applier =
                     new ChangeApplier("test", source, target, 1, 1, ByteString.EMPTY, ticker, threads, new WaitReason("test"));
             try {
                 applier.take(created(BAD, 2), 0);
                 firstFailure.await();
                 for (int i = 0; i < OTHERS; i++) applier.take(created("/good/" + i, 3 + i), 0);
-                Await.until("only the rejected change is pending", Await.LONGEST, () -> applier.counts().pending() == 1);
-                assertThat(target.taken).hasSize(OTHERS);
+                Await.until("only the rejected change is pending", Await.MAX_TIMEOUT, () -> applier.counts().pending() == 1);
+                assertThat(target.applied).hasSize(OTHERS);
             } finally {
                 others.countDown();
                 threads.shutdownNow();
@@ -103,34 +103,34 @@ class ChangeApplierTest {
     }
 
     @Test
-    void aPauseHoldsWhatHasNotBegun() throws Exception {
+    void pauseBlocksChangesNotYetStarted() throws Exception {
         Target target = new Target();
-        FilerClientOptions nobody = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
-        try (FilerClient source = FilerClient.connect(nobody); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        FilerClientOptions unusedFiler = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
+        try (FilerClient source = FilerClient.connect(unusedFiler); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ChangeApplier applier = new ChangeApplier(
                     "test", source, target, 1, 1, ByteString.EMPTY, Ticker.system(), threads, new WaitReason("test"));
             applier.take(created(SLOW, 2), 0);
-            target.slowBegins.await();
+            target.slowStarted.await();
             // Some changes start waiting for the slot before the pause, and some after it.
             for (int i = 0; i < OTHERS; i++) {
                 if (i == OTHERS / 2) applier.setPaused(true);
                 applier.take(created("/good/" + i, 3 + i), 0);
             }
-            target.slowEnds.countDown();
-            Await.until("the in-flight change is applied", Await.LONGEST, () -> applier.counts().pending() == OTHERS);
-            assertThat(target.taken).containsExactly(SLOW);
+            target.slowReleased.countDown();
+            Await.until("the in-flight change is applied", Await.MAX_TIMEOUT, () -> applier.counts().pending() == OTHERS);
+            assertThat(target.applied).containsExactly(SLOW);
             applier.setPaused(false);
             applier.awaitAll();
-            assertThat(target.taken).hasSize(OTHERS + 1);
+            assertThat(target.applied).hasSize(OTHERS + 1);
         }
     }
 
     @Test
-    void aSkippedPathIsNotTriedAgain() throws Exception {
+    void skippedPathIsNotRetried() throws Exception {
         FailedPaths failed = new FailedPaths();
         failed.add(BAD, 1, "refused", 0);
-        FilerClientOptions nobody = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
-        try (FilerClient source = FilerClient.connect(nobody); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        FilerClientOptions unusedFiler = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
+        try (FilerClient source = FilerClient.connect(unusedFiler); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ChangeApplier applier = new ChangeApplier(
                     "test", source, new Target(), 1, 1, failed.encode(), Ticker.system(), threads, new WaitReason("test"));
             assertThat(applier.counts().failed()).isEqualTo(1);

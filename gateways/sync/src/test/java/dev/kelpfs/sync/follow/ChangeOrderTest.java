@@ -19,7 +19,7 @@ class ChangeOrderTest {
     private final ChangeOrder order = new ChangeOrder();
 
     @Test
-    void changesOfOnePathWaitForEachOther() {
+    void serializesChangesToSamePath() {
         Step first = add(file("/a/x"));
         Step second = add(file("/a/x"));
         Step other = add(file("/a/y"));
@@ -31,7 +31,7 @@ class ChangeOrderTest {
     }
 
     @Test
-    void aDirectoryWaitsForWhatIsBelowItAndHoldsUpWhatFollowsThere() {
+    void directoryChangeIsBarrierForItsSubtree() {
         Step before = add(file("/a/b/x"));
         Step sibling = add(file("/a/bb"));
         Step directory = add(directory("/a/b"));
@@ -45,7 +45,7 @@ class ChangeOrderTest {
     }
 
     @Test
-    void aRenameOccupiesBothPaths() {
+    void renameBlocksBothPaths() {
         Step rename = add(new Change(
                 1, Optional.of(new Located("/from", entry(false))), Optional.of(new Located("/to", entry(false))), List.of()));
         Step from = add(file("/from"));
@@ -56,7 +56,7 @@ class ChangeOrderTest {
 
     /** Dependent changes finish in order regardless of scheduling, and every change finishes. */
     @Test
-    void randomChangesEndInOrder() {
+    void randomChangesFinishInOrder() {
         SplittableRandom random = Seed.announced("ChangeOrderTest").random();
         List<Step> ready = new ArrayList<>();
         List<Step> all = new ArrayList<>();
@@ -76,16 +76,16 @@ class ChangeOrderTest {
         for (int i = 0; i < all.size(); i++) {
             int end = ended.get(all.get(i));
             for (int j = i + 1; j < Math.min(all.size(), i + 50); j++) {
-                if (concern(all.get(i).change, all.get(j).change)) assertThat(ended.get(all.get(j))).isGreaterThan(end);
+                if (overlap(all.get(i).change, all.get(j).change)) assertThat(ended.get(all.get(j))).isGreaterThan(end);
             }
         }
     }
 
-    private static boolean concern(Change change, Change other) {
+    private static boolean overlap(Change change, Change other) {
         String path = change.paths().getFirst();
         String otherPath = other.paths().getFirst();
         return path.equals(otherPath)
-                || change.isOfDirectory() && otherPath.startsWith(path + "/") || other.isOfDirectory() && path.startsWith(otherPath + "/");
+                || change.isDirectory() && otherPath.startsWith(path + "/") || other.isDirectory() && path.startsWith(otherPath + "/");
     }
 
     private Step add(Change change) {

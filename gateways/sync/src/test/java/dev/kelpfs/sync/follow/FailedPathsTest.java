@@ -9,7 +9,7 @@ class FailedPathsTest {
     private final FailedPaths failures = new FailedPaths();
 
     @Test
-    void pausesGrowAndReasonsStay() throws Exception {
+    void backsOffAndPersistsReasons() throws Exception {
         failures.add("/a", 7, "chunk lost", 0);
         assertThat(failures.takeDue(seconds(4), 10)).isEmpty();
         assertThat(failures.takeDue(seconds(5), 10)).singleElement()
@@ -28,7 +28,7 @@ class FailedPathsTest {
     }
 
     @Test
-    void whatOnlyWaitsIsNoFailure() {
+    void waitingPathIsNotAFailure() {
         failures.add("/directory", 7, FailedPaths.WAITING, 0);
         failures.add("/a", 7, "chunk lost", 0);
         assertThat(failures.failed()).isEqualTo(1);
@@ -43,14 +43,14 @@ class FailedPathsTest {
     }
 
     @Test
-    void failuresDoNotShortenTheWait() {
+    void failuresDoNotCountTowardsWaitLimit() {
         for (int i = 0; i < 20; i++) failures.add("/directory", 7, "the target is down", 0);
         failures.add("/directory", 7, FailedPaths.WAITING, 0);
         assertThat(failures.all()).singleElement().satisfies(item -> assertThat(item.getAttempts()).isEqualTo(1));
     }
 
     @Test
-    void thereIsALimit() {
+    void limitsTrackedPaths() {
         for (int i = 0; i < FailedPaths.MAX_PATHS; i++) assertThat(failures.add("/" + i, 1, "lost", 0)).isTrue();
         assertThat(failures.add("/one more", 1, "lost", 0)).isFalse();
         assertThat(failures.add("/5", 1, "lost", 0)).as("already tracked path").isTrue();

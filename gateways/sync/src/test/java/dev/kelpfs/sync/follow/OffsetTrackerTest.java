@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class OffsetTrackerTest {
     @Test
-    void theOffsetStaysBelowTheOldestUnfinishedChange() {
+    void offsetStaysBelowOldestPendingChange() {
         OffsetTracker tracker = new OffsetTracker(10);
         tracker.begin(20);
         tracker.begin(30);
@@ -24,7 +24,7 @@ class OffsetTrackerTest {
     }
 
     @Test
-    void aChangeThatCameTwiceIsFinishedTwice() {
+    void duplicateChangeMustFinishTwice() {
         OffsetTracker tracker = new OffsetTracker(0);
         tracker.begin(20);
         tracker.begin(20);

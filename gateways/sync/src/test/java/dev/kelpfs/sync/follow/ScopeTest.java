@@ -13,7 +13,7 @@ class ScopeTest {
     private final Scope scope = new Scope("/buckets/", List.of("/buckets/x/no"), "/buckets");
 
     @Test
-    void whatIsOutsideIsLeftOut() {
+    void excludesPathsOutsideScope() {
         assertThat(scope.contains("/buckets/x/yes")).isTrue();
         assertThat(scope.contains("/buckets/x/no")).as("the excluded directory itself").isTrue();
         assertThat(scope.contains("/buckets/x/no/file")).isFalse();
@@ -24,11 +24,11 @@ class ScopeTest {
     }
 
     @Test
-    void aRenameOverTheBorderBecomesACreationOrADeletion() {
+    void renameAcrossScopeBecomesCreateOrDelete() {
         assertThat(restricted("/buckets/x", "/elsewhere")).hasValueSatisfying(change -> {
             assertThat(change.before().orElseThrow().path()).isEqualTo("/buckets/x/f");
             assertThat(change.after()).isEmpty();
-            assertThat(change.leftTo()).contains("/elsewhere/f");
+            assertThat(change.movedTo()).contains("/elsewhere/f");
         });
         assertThat(restricted("/elsewhere", "/buckets/x")).hasValueSatisfying(change -> {
             assertThat(change.before()).isEmpty();
@@ -38,7 +38,7 @@ class ScopeTest {
     }
 
     @Test
-    void pathsAreMappedToTheOtherDirectory() {
+    void mapsPathsToTargetDirectory() {
         assertThat(scope.pathBelow("/copy/", "/buckets/x/f")).isEqualTo("/copy/x/f");
         assertThat(scope.pathBelow("/", "/buckets/x/f")).isEqualTo("/x/f");
         assertThat(new Scope("/", List.of(), "/buckets").pathBelow("/all", "/x/f")).isEqualTo("/all/x/f");

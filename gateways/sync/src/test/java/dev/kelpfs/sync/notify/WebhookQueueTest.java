@@ -10,7 +10,7 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
-import dev.kelpfs.sync.notify.NotificationQueue.RefusedException;
+import dev.kelpfs.sync.notify.NotificationQueue.RejectedException;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -74,7 +74,7 @@ class WebhookQueueTest {
 
     /** Consumers written for SeaweedFS depend on these field names and formats. */
     @Test
-    void theBodyIsThatOfTheReference() throws Exception {
+    void bodyMatchesSeaweedFormat() throws Exception {
         try (NotificationQueue queue = queue("WORKERS", "2")) {
             queue.send(renamed());
         }
@@ -86,16 +86,16 @@ class WebhookQueueTest {
     }
 
     @Test
-    void onlyRefusalsOfTheBodyAreAboutOneChange() throws Exception {
+    void distinguishesRejectedPayloadFromOutage() throws Exception {
         try (NotificationQueue queue = queue("WORKERS", "2")) {
             NotificationTarget target = new NotificationTarget(queue);
             status = 413;
-            assertThatThrownBy(() -> queue.send(renamed())).isInstanceOfSatisfying(RefusedException.class,
-                    refused -> assertThat(target.isOutage(refused)).isFalse());
+            assertThatThrownBy(() -> queue.send(renamed())).isInstanceOfSatisfying(RejectedException.class,
+                    rejected -> assertThat(target.isOutage(rejected)).isFalse());
             for (int each : List.of(401, 404, 429, 500, 503)) {
                 status = each;
                 assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining(String.valueOf(each))
-                        .isInstanceOfSatisfying(IOException.class, away -> assertThat(target.isOutage(away)).isTrue());
+                        .isInstanceOfSatisfying(IOException.class, outage -> assertThat(target.isOutage(outage)).isTrue());
             }
             status = 301;
             assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining("has moved").hasMessageNotContaining("/hook");
@@ -105,14 +105,14 @@ class WebhookQueueTest {
     }
 
     @Test
-    void otherMessagesAreSentAsTheyAre() throws Exception {
+    void sendsGenericMessagesUnchanged() throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "WEED_NOTIFICATION_WEBHOOK_ENDPOINT", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/hook"));
         try (MessageQueue queue = NotificationSettings.openMessages("webhook", Configuration.of(settings), NO_FILES)) {
             queue.send("a", "{}");
             assertThat(received.take()).isEqualTo("null {}");
             status = 422;
-            assertThatThrownBy(() -> queue.send("a", "{}")).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> queue.send("a", "{}")).isInstanceOf(RejectedException.class);
             status = 410;
             assertThatThrownBy(() -> queue.send("a", "{}")).isInstanceOf(MessageQueue.GoneException.class);
         }
@@ -124,7 +124,7 @@ class WebhookQueueTest {
     }
 
     @Test
-    void theLogGetsNoContentsAndKeys() {
+    void omitsContentAndKeysFromLog() {
         Entry encrypted = FILE.toBuilder().setContent(ByteString.copyFromUtf8("text"))
                 .setChunks(0, FILE.getChunks(0).toBuilder().setCipherKey(ByteString.copyFromUtf8("key"))).build();
         Notification change = Notification.of(
@@ -134,7 +134,7 @@ class WebhookQueueTest {
     }
 
     @Test
-    void changesAreSelected() throws Exception {
+    void filtersChanges() throws Exception {
         try (NotificationQueue queue = queue("PATH_PREFIXES", "/a,/c")) {
             assertThat(queue.wants(renamed())).isTrue();
         }

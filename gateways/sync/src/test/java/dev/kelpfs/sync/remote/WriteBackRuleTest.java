@@ -17,7 +17,7 @@ class WriteBackRuleTest {
     private static final Entry LOCAL = Entry.newBuilder().addChunks(FileChunk.newBuilder().setFileId("3,01637037d6")).build();
 
     @Test
-    void onlyWhatIsNewerThanItsObjectIsUploaded() {
+    void uploadsOnlyFilesNewerThanRemoteObject() {
         assertThat(WriteBackRule.decide(LOCAL, HERE)).as("a locally created file").isEqualTo(Action.UPLOAD);
         assertThat(WriteBackRule.decide(mounted(LOCAL, 100, 100, "bucket/a/f"), HERE)).isEqualTo(Action.NOTHING);
         assertThat(WriteBackRule.decide(mounted(LOCAL, 101, 100, "bucket/a/f"), HERE)).isEqualTo(Action.UPLOAD);
@@ -25,14 +25,14 @@ class WriteBackRuleTest {
 
     /** Uploading it would overwrite the object with an empty one. */
     @Test
-    void aFileWithoutContentHereIsNeverUploaded() {
+    void neverUploadsUncachedFile() {
         Entry elsewhere = LOCAL.toBuilder().clearChunks().build();
         assertThat(WriteBackRule.decide(mounted(elsewhere, 101, 100, "bucket/a/f"), HERE)).isEqualTo(Action.NOTHING);
         assertThat(WriteBackRule.decide(mounted(elsewhere, 100, 100, "bucket/old"), HERE)).isEqualTo(Action.MOVE);
     }
 
     @Test
-    void filesThatTheReferenceMountedLieWhereTheyBelong() {
+    void assumesSeaweedMountedFilesAreInPlace() {
         assertThat(WriteBackRule.decide(mounted(LOCAL, 100, 100, ""), HERE)).isEqualTo(Action.NOTHING);
     }
 

@@ -10,7 +10,7 @@ import dev.kelpfs.webdav.xml.DavElement;
  */
 record LockDocument(boolean isShared, String owner) {
     /** Kept small because every request reads all locks. */
-    private static final int MOST_OWNER_CHARACTERS = 1000;
+    private static final int MAX_OWNER_CHARACTERS = 1000;
 
     /**
      * Parses a LOCK body.
@@ -25,8 +25,8 @@ record LockDocument(boolean isShared, String owner) {
             throw new HttpException(400, "LOCK body must be a DAV:lockinfo for an exclusive or shared write lock");
         }
         String owner = root.child("owner").map(DavElement::content).orElse("");
-        if (owner.length() <= MOST_OWNER_CHARACTERS) return new LockDocument(isShared, owner);
-        throw new HttpException(400, "lock owner must be at most " + MOST_OWNER_CHARACTERS + " characters, got " + owner.length());
+        if (owner.length() <= MAX_OWNER_CHARACTERS) return new LockDocument(isShared, owner);
+        throw new HttpException(400, "lock owner must be at most " + MAX_OWNER_CHARACTERS + " characters, got " + owner.length());
     }
 
     private static boolean hasScope(DavElement root, String scope) {

@@ -23,9 +23,9 @@ public record Locks(List<Lock> all, long nowSeconds) {
      *
      * @throws HttpException 423 if a lock covers the path and the request lacks its token
      */
-    public void requireUnlocked(EntryPath path, Submitted by) {
+    public void requireUnlocked(EntryPath path, Submitted submitted) {
         List<Lock> covering = all.stream().filter(lock -> lock.covers(path)).toList();
-        if (!covering.isEmpty() && covering.stream().noneMatch(lock -> isUsable(lock, by))) {
+        if (!covering.isEmpty() && covering.stream().noneMatch(lock -> isUsable(lock, submitted))) {
             throw new HttpException(LOCKED, path + " is locked; send its lock token in the If header");
         }
     }
@@ -33,19 +33,19 @@ public record Locks(List<Lock> all, long nowSeconds) {
     /**
      * Like {@link #requireUnlocked}, but for creating or deleting an entry, which also modifies its parent directory.
      */
-    public void requireNameUnlocked(EntryPath path, Submitted by) {
-        requireUnlocked(path, by);
-        requireUnlocked(path.parent(), by);
+    public void requireNameUnlocked(EntryPath path, Submitted submitted) {
+        requireUnlocked(path, submitted);
+        requireUnlocked(path.parent(), submitted);
     }
 
     /** Like {@link #requireNameUnlocked}, but for everything at or below a path that is being deleted or moved. */
-    public void requireTreeUnlocked(EntryPath path, Submitted by) {
-        requireNameUnlocked(path, by);
-        all.stream().filter(lock -> lock.isAtOrBelow(path)).forEach(lock -> requireUnlocked(lock.path(), by));
+    public void requireTreeUnlocked(EntryPath path, Submitted submitted) {
+        requireNameUnlocked(path, submitted);
+        all.stream().filter(lock -> lock.isAtOrBelow(path)).forEach(lock -> requireUnlocked(lock.path(), submitted));
     }
 
     /** Returns whether a new lock of this kind would conflict with an existing one. */
-    boolean isTaken(EntryPath path, boolean isDeep, boolean isShared) {
+    boolean conflicts(EntryPath path, boolean isDeep, boolean isShared) {
         return all.stream().filter(lock -> lock.covers(path) || (isDeep && lock.isAtOrBelow(path)))
                 .anyMatch(lock -> !lock.isShared() || !isShared);
     }
@@ -66,7 +66,7 @@ public record Locks(List<Lock> all, long nowSeconds) {
         return out.toString();
     }
 
-    static boolean isUsable(Lock lock, Submitted by) {
-        return lock.holder().equals(by.holder) && by.tokens.contains(lock.token());
+    static boolean isUsable(Lock lock, Submitted submitted) {
+        return lock.holder().equals(submitted.holder) && submitted.tokens.contains(lock.token());
     }
 }

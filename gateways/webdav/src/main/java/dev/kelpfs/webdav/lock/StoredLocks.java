@@ -27,9 +27,9 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(StoredLocks.class);
     private static final EntryPath FILE = EntryPath.parse("/etc/webdav/locks");
     private static final int MODE = 0600;
-    private static final int MOST = 10_000;
-    private static final int MOST_OF_ONE = MOST / 2;
-    private static final int NO_ROOM = 507;
+    private static final int MAX_LOCKS = 10_000;
+    private static final int MAX_LOCKS_PER_HOLDER = MAX_LOCKS / 2;
+    private static final int INSUFFICIENT_STORAGE = 507;
     private static final int LOCKED = 423;
 
     /** Returns the unexpired locks. */
@@ -44,8 +44,8 @@ public record StoredLocks(FileTree files, InstantSource clock) {
             try {
                 Lock lock = Lock.decode(token, stored.toByteArray());
                 if (lock.expiry() > now) locks.add(lock);
-            } catch (IllegalArgumentException damaged) {
-                LOG.error("ignoring corrupt lock in {}: {}", FILE, damaged.getMessage());
+            } catch (IllegalArgumentException corrupt) {
+                LOG.error("ignoring corrupt lock in {}: {}", FILE, corrupt.getMessage());
             }
         }));
         return new Locks(locks, now);
@@ -55,7 +55,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     private void change(FileTree.Changes changes, UnaryOperator<List<Lock>> change) throws IOException {
         Optional<Entry> file = changes.find(FILE);
         List<Lock> changed = change.apply(new ArrayList<>(of(file).all()));
-        if (changed.size() > MOST) throw new HttpException(NO_ROOM, "the limit of " + MOST + " locks has been reached");
+        if (changed.size() > MAX_LOCKS) throw new HttpException(INSUFFICIENT_STORAGE, "the limit of " + MAX_LOCKS + " locks has been reached");
         long now = clock.instant().getEpochSecond();
         Entry.Builder entry = file.orElseGet(Entry::getDefaultInstance).toBuilder().clearExtended();
         entry.getAttributesBuilder().setFileMode(MODE).setMtime(now);
@@ -70,7 +70,7 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      * @param document the request body
      * @param newFile entry to create if the path does not exist
      */
-    public record Wish(EntryPath path, boolean isDeep, byte[] document, long seconds, Submitted by, Entry newFile) {}
+    public record LockRequest(EntryPath path, boolean isDeep, byte[] document, long seconds, Submitted submitted, Entry newFile) {}
 
     /**
      * A granted lock.
@@ -85,23 +85,23 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      * @param token a new, unguessable URI
      * @throws HttpException 423 if it conflicts with another lock
      */
-    public Granted grant(Wish wish, String token) throws IOException {
-        LockDocument document = LockDocument.parse(wish.document);
-        EntryPath path = wish.path;
+    public Granted grant(LockRequest request, String token) throws IOException {
+        LockDocument document = LockDocument.parse(request.document);
+        EntryPath path = request.path;
         return files.change(List.of(path, FILE), changes -> {
             boolean isNew = changes.find(path).isEmpty();
             long now = clock.instant().getEpochSecond();
-            Lock lock = new Lock(token, path, document.isShared(), wish.isDeep, now + wish.seconds, wish.by.holder(), document.owner());
+            Lock lock = new Lock(token, path, document.isShared(), request.isDeep, now + request.seconds, request.submitted.holder(), document.owner());
             change(changes, all -> {
                 Locks locks = new Locks(all, now);
-                if (locks.isTaken(path, wish.isDeep, document.isShared())) throw new HttpException(LOCKED, path + " is already locked");
-                if (isNew) locks.requireUnlocked(path.parent(), wish.by);
+                if (locks.conflicts(path, request.isDeep, document.isShared())) throw new HttpException(LOCKED, path + " is already locked");
+                if (isNew) locks.requireUnlocked(path.parent(), request.submitted);
                 all.add(lock);
-                long own = all.stream().filter(each -> each.holder().equals(lock.holder())).count();
-                if (own <= MOST_OF_ONE) return all;
-                throw new HttpException(NO_ROOM, lock.holder() + " has reached the per-identity limit of " + MOST_OF_ONE + " locks");
+                long held = all.stream().filter(each -> each.holder().equals(lock.holder())).count();
+                if (held <= MAX_LOCKS_PER_HOLDER) return all;
+                throw new HttpException(INSUFFICIENT_STORAGE, lock.holder() + " has reached the per-identity limit of " + MAX_LOCKS_PER_HOLDER + " locks");
             });
-            if (isNew) changes.put(path, wish.newFile);
+            if (isNew) changes.put(path, request.newFile);
             return new Granted(lock, isNew);
         });
     }
@@ -111,8 +111,8 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      *
      * @throws HttpException 412 if no submitted token matches a lock on this path
      */
-    public Lock refresh(EntryPath path, Submitted by, long seconds) throws IOException {
-        return replace(path, by, lock -> Optional.of(lock.until(clock.instant().getEpochSecond() + seconds)),
+    public Lock refresh(EntryPath path, Submitted submitted, long seconds) throws IOException {
+        return replace(path, submitted, lock -> Optional.of(lock.until(clock.instant().getEpochSecond() + seconds)),
                 new HttpException(412, "no token in the If header matches a lock on " + path));
     }
 
@@ -121,8 +121,8 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      *
      * @throws HttpException 409 if the path has no lock with this token, or another identity holds it
      */
-    public void release(EntryPath path, Submitted by) throws IOException {
-        replace(path, by, lock -> Optional.empty(), new HttpException(409, path + " has no lock with this token"));
+    public void release(EntryPath path, Submitted submitted) throws IOException {
+        replace(path, submitted, lock -> Optional.empty(), new HttpException(409, path + " has no lock with this token"));
     }
 
     /**
@@ -130,11 +130,11 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      *
      * @return the new lock, or the old one if it was removed
      */
-    private Lock replace(EntryPath path, Submitted by, Function<Lock, Optional<Lock>> change, HttpException missing) throws IOException {
+    private Lock replace(EntryPath path, Submitted submitted, Function<Lock, Optional<Lock>> change, HttpException missing) throws IOException {
         return files.change(List.of(FILE), changes -> {
             Lock[] result = new Lock[1];
             change(changes, all -> {
-                Lock old = all.stream().filter(lock -> lock.covers(path) && Locks.isUsable(lock, by)).findFirst()
+                Lock old = all.stream().filter(lock -> lock.covers(path) && Locks.isUsable(lock, submitted)).findFirst()
                         .orElseThrow(() -> missing);
                 Optional<Lock> changed = change.apply(old);
                 result[0] = changed.orElse(old);

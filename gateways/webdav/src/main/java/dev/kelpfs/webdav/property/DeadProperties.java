@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 final class DeadProperties {
     private static final String PREFIX = "webdav-{";
-    private static final int MOST_BYTES = 64 << 10;
-    private static final int NO_ROOM = 507;
+    private static final int MAX_BYTES = 64 << 10;
+    private static final int INSUFFICIENT_STORAGE = 507;
 
     private DeadProperties() {}
 
@@ -53,10 +53,10 @@ final class DeadProperties {
      *
      * @throws HttpException 507 if the properties are too large
      */
-    static void requireRoom(Entry.Builder entry) {
+    static void checkSize(Entry.Builder entry) {
         int bytes = entry.getExtendedMap().entrySet().stream().filter(each -> each.getKey().startsWith(PREFIX))
                 .mapToInt(each -> each.getKey().length() + each.getValue().size()).sum();
-        if (bytes <= MOST_BYTES) return;
-        throw new HttpException(NO_ROOM, "file properties must be at most " + MOST_BYTES + " bytes, got " + bytes);
+        if (bytes <= MAX_BYTES) return;
+        throw new HttpException(INSUFFICIENT_STORAGE, "file properties must be at most " + MAX_BYTES + " bytes, got " + bytes);
     }
 }

@@ -30,7 +30,7 @@ public final class LiveProperties {
     private static final XmlName WINDOWS_TIME = new XmlName("urn:schemas-microsoft-com:", "Win32LastModifiedTime");
     /** Set by ownCloud clients, in seconds since the epoch. */
     private static final XmlName SYNC_TIME = XmlName.dav("lastmodified");
-    private static final long LAST_SECOND = 253_402_300_799L;
+    private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     private LiveProperties() {}
 
@@ -69,7 +69,7 @@ public final class LiveProperties {
     }
 
     private static Instant time(long seconds) {
-        return Instant.ofEpochSecond(Math.clamp(seconds, 0, LAST_SECOND));
+        return Instant.ofEpochSecond(Math.clamp(seconds, 0, MAX_EPOCH_SECOND));
     }
 
     /**
@@ -81,7 +81,7 @@ public final class LiveProperties {
         if (!name.equals(SYNC_TIME)) return Optional.empty();
         try {
             return Optional.of(Instant.ofEpochSecond(Long.parseLong(text.strip())));
-        } catch (NumberFormatException | DateTimeException wrong) {
+        } catch (NumberFormatException | DateTimeException invalid) {
             return Optional.empty();
         }
     }

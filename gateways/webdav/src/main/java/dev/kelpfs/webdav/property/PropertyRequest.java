@@ -16,7 +16,7 @@ import java.util.Set;
  * @param onlyNames whether values are omitted
  */
 public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) {
-    private static final int MOST_NAME_CHARACTERS = 8 << 10;
+    private static final int MAX_NAME_CHARACTERS = 8 << 10;
 
     /**
      * Parses a PROPFIND body.
@@ -39,8 +39,8 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
     private static List<XmlName> names(DavElement prop) {
         List<XmlName> names = prop.children().stream().map(DavElement::name).toList();
         int characters = names.stream().mapToInt(name -> name.namespace().length() + name.local().length()).sum();
-        if (characters <= MOST_NAME_CHARACTERS) return names;
-        throw new HttpException(400, "property names in a DAV:propfind must total at most " + MOST_NAME_CHARACTERS + " characters including namespaces, got " + characters + "; request fewer properties or use allprop");
+        if (characters <= MAX_NAME_CHARACTERS) return names;
+        throw new HttpException(400, "property names in a DAV:propfind must total at most " + MAX_NAME_CHARACTERS + " characters including namespaces, got " + characters + "; request fewer properties or use allprop");
     }
 
     /** Writes the {@code response} element for one entry. */

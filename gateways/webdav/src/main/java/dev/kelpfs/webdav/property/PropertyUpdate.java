@@ -13,7 +13,7 @@ import java.util.Optional;
 public record PropertyUpdate(List<Change> changes) {
     private record Change(DavElement property, boolean isSet) {
         /** Returns whether clients are forbidden to make this change. */
-        boolean isRefused() {
+        boolean isRejected() {
             XmlName name = property.name();
             return LiveProperties.isProtected(name) && (!isSet || LiveProperties.newTime(name, property.text()).isEmpty());
         }
@@ -51,8 +51,8 @@ public record PropertyUpdate(List<Change> changes) {
     }
 
     /** Returns whether any change is forbidden, in which case none is applied. */
-    public boolean isRefused() {
-        return changes.stream().anyMatch(Change::isRefused);
+    public boolean isRejected() {
+        return changes.stream().anyMatch(Change::isRejected);
     }
 
     /**
@@ -63,16 +63,16 @@ public record PropertyUpdate(List<Change> changes) {
     public Entry apply(Entry entry) {
         Entry.Builder changed = entry.toBuilder();
         changes.forEach(change -> change.apply(changed));
-        DeadProperties.requireRoom(changed);
+        DeadProperties.checkSize(changed);
         return changed.build();
     }
 
     /** Writes the status of each property. */
     public void write(StringBuilder out) {
         StringBuilder done = new StringBuilder();
-        StringBuilder refused = new StringBuilder();
-        for (Change change : changes) (change.isRefused() ? refused : done).append(change.property.name().element(""));
-        if (!done.isEmpty()) PropertyRequest.status(out, done, refused.isEmpty() ? "200 OK" : "424 Failed Dependency");
-        if (!refused.isEmpty()) PropertyRequest.status(out, refused, "403 Forbidden");
+        StringBuilder rejected = new StringBuilder();
+        for (Change change : changes) (change.isRejected() ? rejected : done).append(change.property.name().element(""));
+        if (!done.isEmpty()) PropertyRequest.status(out, done, rejected.isEmpty() ? "200 OK" : "424 Failed Dependency");
+        if (!rejected.isEmpty()) PropertyRequest.status(out, rejected, "403 Forbidden");
     }
 }

@@ -20,7 +20,7 @@ import org.xml.sax.SAXException;
 
 /** An element of a request document. Documents with a DTD are rejected. */
 public record DavElement(Element element) {
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
 
     /**
      * Parses a document and returns its root element.
@@ -35,8 +35,8 @@ public record DavElement(Element element) {
             DocumentBuilder parser = factory.newDocumentBuilder();
             parser.setErrorHandler(null);
             return new DavElement(parser.parse(new ByteArrayInputStream(document)).getDocumentElement());
-        } catch (SAXException wrong) {
-            throw new HttpException(400, "invalid XML in request body: " + wrong.getMessage());
+        } catch (SAXException malformed) {
+            throw new HttpException(400, "invalid XML in request body: " + malformed.getMessage());
         } catch (IOException | ParserConfigurationException impossible) {
             throw new IllegalStateException("unexpected JDK parser failure on in-memory XML", impossible);
         }
@@ -82,7 +82,7 @@ public record DavElement(Element element) {
     }
 
     private static void write(Element element, StringBuilder out, int depth) {
-        if (depth > DEEPEST) throw new HttpException(400, "XML nesting exceeds the maximum depth of " + DEEPEST);
+        if (depth > MAX_DEPTH) throw new HttpException(400, "XML nesting exceeds the maximum depth of " + MAX_DEPTH);
         String namespace = element.getNamespaceURI() == null ? "" : element.getNamespaceURI();
         out.append('<').append(element.getLocalName()).append(" xmlns=\"").append(XmlText.escape(namespace)).append('"');
         NamedNodeMap attributes = element.getAttributes();

@@ -26,24 +26,24 @@ class IfHeaderTest {
     @ParameterizedTest
     @ValueSource(strings = {
             "", "(<urn:a>)", "(<urn:a> [\"new\"])", "(<urn:b>) (Not <urn:b>)", "([\"old\"]) ([\"new\"])", "</other> (Not <urn:a>)"})
-    void oneListHolds(String header) throws IOException {
+    void passesIfAnyListMatches(String header) throws IOException {
         assertThat(IfHeader.parse(header).holds(STATE)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"(<urn:b>)", "(<urn:a> [\"old\"])", "(Not <urn:a>)", "</other> (<urn:a>)"})
-    void noListHolds(String header) throws IOException {
+    void failsIfNoListMatches(String header) throws IOException {
         assertThat(IfHeader.parse(header).holds(STATE)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"(", "()", "(<urn:a>", "urn:a", "(urn:a)", "(Not)", "<urn:a"})
-    void otherTextIsRefused(String header) {
+    void rejectsMalformedHeader(String header) {
         assertThatThrownBy(() -> IfHeader.parse(header)).isInstanceOf(HttpException.class).hasMessageContaining("RFC 4918");
     }
 
     @Test
-    void tokensCountInWhicheverListTheyAre() {
+    void collectsTokensFromAllLists() {
         assertThat(IfHeader.parse("([\"old\"] <urn:a>) (Not <urn:b>)").tokens()).containsExactlyInAnyOrder("urn:a", "urn:b");
     }
 }

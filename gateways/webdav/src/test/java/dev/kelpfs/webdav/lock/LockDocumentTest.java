@@ -15,7 +15,7 @@ class LockDocumentTest {
 
     /** All locks are stored in one entry that every request reads. */
     @Test
-    void theOwnerIsShort() {
+    void limitsOwnerLength() {
         assertThat(parse("anna").owner()).isEqualTo("anna");
         assertThat(parse("a".repeat(1000)).owner()).hasSize(1000);
         assertThatThrownBy(() -> parse("a".repeat(1001))).isInstanceOf(HttpException.class).hasMessageContaining("at most 1000 characters");

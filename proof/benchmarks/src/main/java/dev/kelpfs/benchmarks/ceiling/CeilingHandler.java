@@ -23,11 +23,11 @@ final class CeilingHandler extends ChannelInboundHandlerAdapter {
         boolean complete = message instanceof LastHttpContent;
         ReferenceCountUtil.release(message);
         if (!complete) return;
-        FullHttpResponse answer =
+        FullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK, BODY.duplicate());
-        answer.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/octet-stream");
-        answer.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, BODY.readableBytes());
-        context.write(answer, context.voidPromise());
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/octet-stream");
+        response.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, BODY.readableBytes());
+        context.write(response, context.voidPromise());
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.kelpfs.benchmarks.harness.Medians;
 import dev.kelpfs.benchmarks.harness.RoundsOptions;
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.OwnLoad;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.benchmarks.storage.FilledVolumes;
@@ -45,12 +45,12 @@ public final class ColdHarness {
     private static final int SECONDS = 4;
 
     /** Number of files read from disk before measuring, to let JIT compilation finish. */
-    private static final int WARMING_FILES = 60_000;
-    private static final int WARMING_SECONDS = 4;
-    private static final int WARMING_TURNS = 12;
+    private static final int WARMUP_FILES = 60_000;
+    private static final int WARMUP_SECONDS = 4;
+    private static final int WARMUP_PASSES = 12;
     private static final double MIN_RATIO = 1.8;
     private static final String HOST = "127.0.0.1";
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern READY = Pattern.compile("^cold server ready on");
 
     private final Ticker ticker = Ticker.system();
@@ -72,8 +72,8 @@ public final class ColdHarness {
         ColdHarness harness;
         try {
             harness = new ColdHarness(RoundsOptions.parse("cold", args).rounds());
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -86,14 +86,14 @@ public final class ColdHarness {
         try (TestDirectory directory = TestDirectory.create("bench-cold")) {
             Path data = Files.createDirectories(directory.resolve("data"));
             List<FileId> stored = FilledVolumes.fill(data, VOLUMES, FILES, seed.bytes(FILE_BYTES), ticker);
-            LoadGenerator load = WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new OwnLoad(ticker));
+            LoadGenerator load = WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
             for (int round = 0; round <= rounds; round++) {
                 System.out.println(round == 0 ? "warming up" : "round " + round + " of " + rounds);
                 Collections.shuffle(stored, new Random(seed.derive(round).value()));
-                Path warming = targets(directory.resolve("warming"), stored.subList(0, WARMING_FILES));
-                Path targets = targets(directory.resolve("targets"), stored.subList(WARMING_FILES, stored.size()));
+                Path warmup = targets(directory.resolve("warming"), stored.subList(0, WARMUP_FILES));
+                Path targets = targets(directory.resolve("targets"), stored.subList(WARMUP_FILES, stored.size()));
                 for (ColdServer.Reads reads : ColdServer.Reads.values()) {
-                    LoadResult result = run(directory, data, reads, warming, targets, load);
+                    LoadResult result = run(directory, data, reads, warmup, targets, load);
                     if (round > 0) requireNonNull(results.get(reads)).add(result);
                 }
             }
@@ -105,7 +105,7 @@ public final class ColdHarness {
     }
 
     private LoadResult run(
-            TestDirectory directory, Path data, ColdServer.Reads reads, Path warming, Path targets, LoadGenerator load)
+            TestDirectory directory, Path data, ColdServer.Reads reads, Path warmup, Path targets, LoadGenerator load)
             throws Exception {
         try (PortPair ports = PortPair.reserve();
                 ManagedProcess server = ManagedProcess.start(ProcessPlan.of("cold", directory.path(), List.of(
@@ -113,11 +113,11 @@ public final class ColdHarness {
                         "--sun-misc-unsafe-memory-access=allow", "-XX:+UseParallelGC", "-Xmx512m", "-cp",
                         System.getProperty("java.class.path"), ColdServer.class.getName(), reads.name(),
                         Integer.toString(ports.http()), Integer.toString(ports.grpc()), data.toString())))) {
-            server.awaitLine(READY, LIMIT);
+            server.awaitLine(READY, STARTUP_TIMEOUT);
             InetSocketAddress address = new InetSocketAddress(HOST, ports.http());
-            for (int turn = 0; turn < WARMING_TURNS; turn++) {
+            for (int pass = 0; pass < WARMUP_PASSES; pass++) {
                 PageCache.drop(data, ".dat");
-                load.run(Workload.get(address, warming), CONNECTIONS, Duration.ofSeconds(WARMING_SECONDS));
+                load.run(Workload.get(address, warmup), CONNECTIONS, Duration.ofSeconds(WARMUP_SECONDS));
             }
             PageCache.drop(data, ".dat");
             return load.run(
@@ -130,13 +130,13 @@ public final class ColdHarness {
         MarkdownTable table = new MarkdownTable("GET 4 KiB, uncached", "median", "vs. inline", "minimum", "p50 ms", "p99 ms", "");
         double inline = perSecond(ColdServer.Reads.INLINE);
         results.forEach((reads, all) -> {
-            boolean own = reads == ColdServer.Reads.AS_IT_IS;
-            double times = perSecond(reads) / inline;
+            boolean isDefault = reads == ColdServer.Reads.AS_IT_IS;
+            double ratio = perSecond(reads) / inline;
             long failed = all.stream().mapToLong(LoadResult::failures).sum();
-            table.row(own ? "default" : "inline", text("%,.0f/s", perSecond(reads)), own ? text("%.2f", times) : "", own ? "1.8" : "",
+            table.row(isDefault ? "default" : "inline", text("%,.0f/s", perSecond(reads)), isDefault ? text("%.2f", ratio) : "", isDefault ? "1.8" : "",
                     text("%.2f", Medians.of(all, result -> result.p50Nanos() / 1e6)),
                     text("%.2f", Medians.of(all, result -> result.p99Nanos() / 1e6)),
-                    failed > 0 ? failed + " FAILED" : own && times < MIN_RATIO ? "MISSED" : "");
+                    failed > 0 ? failed + " FAILED" : isDefault && ratio < MIN_RATIO ? "MISSED" : "");
         });
         return table.render();
     }

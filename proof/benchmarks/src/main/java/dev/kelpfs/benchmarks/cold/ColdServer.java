@@ -62,8 +62,8 @@ public final class ColdServer {
 
     /** Turns non-blocking reads into blocking ones. */
     private static final class InlineFile extends ForwardingFile {
-        InlineFile(DiskFile below) {
-            super(below);
+        InlineFile(DiskFile delegate) {
+            super(delegate);
         }
 
         @Override

@@ -31,17 +31,17 @@ import java.util.stream.Collectors;
 final class Cluster implements AutoCloseable {
     static final int SERVERS = 3;
     /** Generous, because a million volumes can take minutes. */
-    private static final Duration LONGEST = Duration.ofMinutes(5);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /** Exit codes of processes that were stopped deliberately. */
-    private static final Set<Integer> TOLD_TO_END = Set.of(0, 128 + 9, 128 + 15);
+    private static final Set<Integer> EXPECTED_EXIT_CODES = Set.of(0, 128 + 9, 128 + 15);
     private static final Pattern NODE = Pattern.compile("localhost:[0-9]+\"");
 
-    private final Deployment form;
+    private final Deployment deployment;
     private final Path weed;
     private final TestDirectory directory;
-    private final TextClient asking;
-    private final int mostVolumes;
+    private final TextClient client;
+    private final int maxVolumes;
     private final List<PortPair> masterPorts = new ArrayList<>();
     private final List<PortPair> volumePorts = new ArrayList<>();
     private final Map<String, ManagedProcess> processes = new HashMap<>();
@@ -51,12 +51,12 @@ final class Cluster implements AutoCloseable {
      *
      * @param maxVolumes maximum number of volumes per server; 0 for the default
      */
-    Cluster(Deployment form, Path weed, TestDirectory directory, TextClient asking, int mostVolumes) {
-        this.form = form;
+    Cluster(Deployment deployment, Path weed, TestDirectory directory, TextClient client, int maxVolumes) {
+        this.deployment = deployment;
         this.weed = weed;
         this.directory = directory;
-        this.asking = asking;
-        this.mostVolumes = mostVolumes;
+        this.client = client;
+        this.maxVolumes = maxVolumes;
         for (int i = 0; i < SERVERS; i++) {
             masterPorts.add(PortPair.reserve());
             volumePorts.add(PortPair.reserve());
@@ -80,14 +80,14 @@ final class Cluster implements AutoCloseable {
     /** Starts all stopped processes without waiting for them. */
     void startAll() {
         for (int i = 0; i < SERVERS; i++) {
-            if (form == Deployment.THREE) {
+            if (deployment == Deployment.THREE) {
                 start("server" + i, "server", "-master.ip=localhost", "-master.port=" + masterPorts.get(i).http(), "-dir=./" + i,
                         "-volume.port=" + volumePorts.get(i).http(), "-master.peers=" + peers(), "-volume.preStopSeconds=0");
             } else {
                 startMaster(i);
                 List<String> volume = new ArrayList<>(List.of("-ip=localhost", "-dir=./" + i,
                         "-port=" + volumePorts.get(i).http(), "-mserver=" + peers(), "-preStopSeconds=0"));
-                if (mostVolumes > 0) volume.add("-max=" + mostVolumes);
+                if (maxVolumes > 0) volume.add("-max=" + maxVolumes);
                 start("volume" + i, "volume", volume.toArray(new String[0]));
             }
         }
@@ -105,7 +105,7 @@ final class Cluster implements AutoCloseable {
 
     /** Returns the process that hosts a master. */
     ManagedProcess masterProcess(int index) {
-        return processes.get((form == Deployment.THREE ? "server" : "master") + index);
+        return processes.get((deployment == Deployment.THREE ? "server" : "master") + index);
     }
 
     /** Kills all processes simultaneously. */
@@ -127,17 +127,17 @@ final class Cluster implements AutoCloseable {
     void await(String what, Ticker ticker, Condition condition) throws InterruptedException {
         long startNanos = ticker.nanos();
         while (!condition.holds()) {
-            if (ticker.since(startNanos).compareTo(LONGEST) > 0) throw new AssertionError("timed out after " + LONGEST + " waiting until: " + what);
+            if (ticker.since(startNanos).compareTo(TIMEOUT) > 0) throw new AssertionError("timed out after " + TIMEOUT + " waiting until: " + what);
             requireNoneFailed(what);
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
     private void requireNoneFailed(String what) throws InterruptedException {
         for (Map.Entry<String, ManagedProcess> each : processes.entrySet()) {
             if (each.getValue().isAlive()) continue;
-            int code = each.getValue().awaitExit(Await.LONGEST);
-            if (TOLD_TO_END.contains(code)) continue;
+            int code = each.getValue().awaitExit(Await.MAX_TIMEOUT);
+            if (EXPECTED_EXIT_CODES.contains(code)) continue;
             throw new AssertionError(each.getKey() + " exited unexpectedly with code " + code + " while waiting until: " + what + "\n" + each.getValue().log().tail());
         }
     }
@@ -145,7 +145,7 @@ final class Cluster implements AutoCloseable {
     /** Waits until a master accepts connections. Uses little CPU, so as not to slow down its startup. */
     void awaitOpen(int index) throws InterruptedException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), masterPorts.get(index).http());
-        Await.until("the port of " + master(index) + " is open", Await.LONGEST, () -> {
+        Await.until("the port of " + master(index) + " is open", Await.MAX_TIMEOUT, () -> {
             requireNoneFailed("the port is open");
             try (Socket socket = new Socket()) {
                 socket.connect(address);
@@ -155,12 +155,12 @@ final class Cluster implements AutoCloseable {
     }
 
     int awaitLeader() throws InterruptedException {
-        return Await.value("a leader is elected", Await.LONGEST, () -> {
+        return Await.value("a leader is elected", Await.MAX_TIMEOUT, () -> {
             requireNoneFailed("a leader is elected");
             for (int i = 0; i < SERVERS; i++) {
-                boolean leads = masterProcess(i).isAlive()
-                        && asking.text(master(i) + "/cluster/status").contains("\"IsLeader\":true");
-                if (leads) return Optional.of(i);
+                boolean isLeader = masterProcess(i).isAlive()
+                        && client.text(master(i) + "/cluster/status").contains("\"IsLeader\":true");
+                if (isLeader) return Optional.of(i);
             }
             return Optional.empty();
         });
@@ -170,14 +170,14 @@ final class Cluster implements AutoCloseable {
     void awaitHealthy() throws InterruptedException {
         for (int i = 0; i < SERVERS; i++) {
             String master = master(i);
-            await(master + " lists all volume servers", Ticker.system(), () -> isWhole(master));
+            await(master + " lists all volume servers", Ticker.system(), () -> listsAllVolumeServers(master));
         }
     }
 
-    private boolean isWhole(String master) throws InterruptedException {
+    private boolean listsAllVolumeServers(String master) throws InterruptedException {
         String tree;
         try {
-            tree = asking.text(master + "/dir/status");
+            tree = client.text(master + "/dir/status");
         } catch (IOException notYet) {
             return false;
         }

@@ -43,9 +43,9 @@ final class Curl {
      * @return whether both steps succeeded
      */
     boolean write(String master) throws InterruptedException {
-        Optional<String> place = assign(master, "");
-        return place.isPresent()
-                && run("-m", "2", "-o", "/dev/null", "-w", "%{http_code}", "-F", "file=@" + file, "http://" + place.get()).equals("201");
+        Optional<String> location = assign(master, "");
+        return location.isPresent()
+                && run("-m", "2", "-o", "/dev/null", "-w", "%{http_code}", "-F", "file=@" + file, "http://" + location.get()).equals("201");
     }
 
     private static String run(String... arguments) throws InterruptedException {
@@ -53,9 +53,9 @@ final class Curl {
         command.addAll(List.of(arguments));
         try {
             Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             process.waitFor();
-            return answer;
+            return output;
         } catch (IOException noCurl) {
             throw new UncheckedIOException("this benchmark requires curl (apt-get install curl)", noCurl);
         }

@@ -10,11 +10,11 @@ enum Deployment {
     /** {@code weed server}: a master and a volume server share a process and are killed together. */
     THREE("three", "three processes");
 
-    final String word;
+    final String argument;
     final String label;
 
-    Deployment(String word, String label) {
-        this.word = word;
+    Deployment(String argument, String label) {
+        this.argument = argument;
         this.label = label;
     }
 }

@@ -13,22 +13,22 @@ import java.util.concurrent.Callable;
 /** Measures cluster startup, leader failover and restart times, and prints them in one table. */
 public final class FailoverHarness {
     private static final long START_MILLIS = 6_000;
-    private static final long KNOWN_MILLIS = 10_000;
+    private static final long CONVERGENCE_MILLIS = 10_000;
     /** Number of rounds for failures with a slow recovery. */
     private static final int FEW_ROUNDS = 3;
 
     private final FailoverOptions options;
     private final Ticker ticker;
-    private final TextClient asking;
+    private final TextClient client;
     private final MarkdownTable table = new MarkdownTable("", "rounds", "min", "median", "max", "target", "");
-    private final MachineSpeed yardstick;
+    private final MachineSpeed machineSpeed;
     private boolean failed;
 
-    private FailoverHarness(FailoverOptions options, Ticker ticker, TextClient asking) {
+    private FailoverHarness(FailoverOptions options, Ticker ticker, TextClient client) {
         this.options = options;
         this.ticker = ticker;
-        this.asking = asking;
-        this.yardstick = new MachineSpeed(ticker);
+        this.client = client;
+        this.machineSpeed = new MachineSpeed(ticker);
     }
 
     /**
@@ -40,13 +40,13 @@ public final class FailoverHarness {
         FailoverOptions options;
         try {
             options = FailoverOptions.parse(args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
-        try (TextClient asking = new TextClient()) {
-            System.exit(new FailoverHarness(options, Ticker.system(), asking).run() ? 0 : 1);
+        try (TextClient client = new TextClient()) {
+            System.exit(new FailoverHarness(options, Ticker.system(), client).run() ? 0 : 1);
         } catch (Throwable failed) {
             failed.printStackTrace();
             // The simulated servers' threads would otherwise keep the process alive.
@@ -59,36 +59,36 @@ public final class FailoverHarness {
         if (options.servers() > 0) {
             measureLarge();
         } else {
-            for (Deployment form : options.forms()) measure(form);
+            for (Deployment deployment : options.deployments()) measure(deployment);
             if (options.volumes() > 0) restart();
         }
-        System.out.println("\n" + table.render() + "\n" + yardstick.render());
+        System.out.println("\n" + table.render() + "\n" + machineSpeed.render());
         return !failed;
     }
 
-    private void measure(Deployment form) throws Exception {
-        FreshClusters fresh = new FreshClusters(options.weed(), asking, ticker);
+    private void measure(Deployment deployment) throws Exception {
+        FreshClusters fresh = new FreshClusters(options.weed(), client, ticker);
         for (int round = 1; round <= options.fresh(); round++) {
-            System.out.println(form.label + ": fresh cluster, round " + round + " of " + options.fresh());
-            yardstick.measure();
-            fresh.measure(form);
+            System.out.println(deployment.label + ": fresh cluster, round " + round + " of " + options.fresh());
+            machineSpeed.measure();
+            fresh.measure(deployment);
         }
-        row(form.label + ", empty directories, time to first id", fresh.plainMillis(), START_MILLIS, START_MILLIS, 0);
-        row(form.label + ", empty directories, time to first id with replication 001",
-                fresh.copiedMillis(), START_MILLIS, START_MILLIS, fresh.refused());
+        row(deployment.label + ", empty directories, time to first id", fresh.plainMillis(), START_MILLIS, START_MILLIS, 0);
+        row(deployment.label + ", empty directories, time to first id with replication 001",
+                fresh.replicatedMillis(), START_MILLIS, START_MILLIS, fresh.failures());
         if (options.rounds() == 0) return;
         try (TestDirectory directory = TestDirectory.create("bench-failover");
-                Cluster cluster = new Cluster(form, options.weed(), directory, asking, 0);
-                LeaderDeaths deaths = LeaderDeaths.of(cluster, directory, asking, ticker)) {
-            for (MasterDeath death : MasterDeath.values()) {
-                yardstick.measure();
-                LeaderDeaths.Figures figures = deaths.measure(death, options.rounds(), form.label);
-                String what = form.label + ", leader " + death.word;
-                row(what + ", time to next write (curl)", figures.curlMillis(), death.medianMillis, death.mostMillis, 0);
-                row(what + ", time to next write (Kelp client)", figures.clientMillis(), death.medianMillis, death.mostMillis, 0);
-                table.row(what + ", lookups on a surviving master", Long.toString(figures.lookups()), "", "", "", "0 failed",
-                        figures.failedLookups() == 0 ? "0 failed" : figures.failedLookups() + " FAILED");
-                failed |= figures.failedLookups() > 0;
+                Cluster cluster = new Cluster(deployment, options.weed(), directory, client, 0);
+                LeaderFailovers deaths = LeaderFailovers.of(cluster, directory, client, ticker)) {
+            for (MasterFailure death : MasterFailure.values()) {
+                machineSpeed.measure();
+                LeaderFailovers.Results results = deaths.measure(death, options.rounds(), deployment.label);
+                String label = deployment.label + ", leader " + death.label;
+                row(label + ", time to next write (curl)", results.curlMillis(), death.medianMillis, death.maxMillis, 0);
+                row(label + ", time to next write (Kelp client)", results.clientMillis(), death.medianMillis, death.maxMillis, 0);
+                table.row(label + ", lookups on a surviving master", Long.toString(results.lookups()), "", "", "", "0 failed",
+                        results.failedLookups() == 0 ? "0 failed" : results.failedLookups() + " FAILED");
+                failed |= results.failedLookups() > 0;
             }
         }
     }
@@ -96,73 +96,73 @@ public final class FailoverHarness {
     private void measureLarge() throws Exception {
         try (TestDirectory directory = TestDirectory.create("bench-failover");
                 LargeCluster cluster = LargeCluster.start(
-                        options.weed(), directory, asking, ticker, options.servers(), options.volumes())) {
-            String what = cluster.describe() + ", ";
-            if (options.measures("leader")) outages(what + "leader killed", 500, 1_000, options.rounds(), cluster::killLeader);
+                        options.weed(), directory, client, ticker, options.servers(), options.volumes())) {
+            String label = cluster.describe() + ", ";
+            if (options.measures("leader")) outages(label + "leader killed", 500, 1_000, options.rounds(), cluster::killLeader);
             int few = Math.min(options.rounds(), FEW_ROUNDS);
-            if (options.measures("rack")) outages(what + "rack of " + cluster.rack() + " killed", 1_000, 2_000, few, cluster::killRack);
+            if (options.measures("rack")) outages(label + "rack of " + cluster.rack() + " killed", 1_000, 2_000, few, cluster::killRack);
             if (options.measures("reconnect")) {
-                outages(what + "all servers killed and restarted", KNOWN_MILLIS, KNOWN_MILLIS, few, cluster::reconnectAll);
+                outages(label + "all servers killed and restarted", CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, few, cluster::reconnectAll);
             }
             if (options.measures("restart")) {
-                outages(what + "all servers and masters killed and restarted", KNOWN_MILLIS, KNOWN_MILLIS, few, cluster::restartAll);
+                outages(label + "all servers and masters killed and restarted", CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, few, cluster::restartAll);
             }
             if (options.measures("idle")) {
-                figure(what + "leader CPU when idle", 100 * cluster.idleShare(), "% of a core", 5);
-                figure(what + "leader memory per volume replica", cluster.bytesPerCopy(), "bytes", 600);
+                metric(label + "leader CPU when idle", 100 * cluster.idleShare(), "% of a core", 5);
+                metric(label + "leader memory per volume replica", cluster.bytesPerReplica(), "bytes", 600);
             }
         }
     }
 
-    private void outages(String what, long medianLimit, long mostLimit, int rounds, Callable<LargeCluster.Outage> failure)
+    private void outages(String label, long medianLimit, long maxLimit, int rounds, Callable<LargeCluster.Outage> failure)
             throws Exception {
         List<LargeCluster.Outage> outages = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
-            yardstick.measure();
+            machineSpeed.measure();
             LargeCluster.Outage outage = failure.call();
             outages.add(outage);
-            System.out.println(what + ", round " + round + " of " + rounds + ": " + outage);
+            System.out.println(label + ", round " + round + " of " + rounds + ": " + outage);
         }
-        row(what + ", time to next write (Kelp client)",
-                outages.stream().map(LargeCluster.Outage::writeMillis).toList(), medianLimit, mostLimit, 0);
-        row(what + ", time until the leader's topology converges",
-                outages.stream().map(LargeCluster.Outage::knownMillis).toList(), KNOWN_MILLIS, KNOWN_MILLIS, 0);
-        row(what + ", leader CPU time until convergence",
-                outages.stream().map(LargeCluster.Outage::processorMillis).toList(), KNOWN_MILLIS, KNOWN_MILLIS, 0);
-        figure(what + ", peak leader memory",
+        row(label + ", time to next write (Kelp client)",
+                outages.stream().map(LargeCluster.Outage::writeMillis).toList(), medianLimit, maxLimit, 0);
+        row(label + ", time until the leader's topology converges",
+                outages.stream().map(LargeCluster.Outage::convergenceMillis).toList(), CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, 0);
+        row(label + ", leader CPU time until convergence",
+                outages.stream().map(LargeCluster.Outage::cpuMillis).toList(), CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, 0);
+        metric(label + ", peak leader memory",
                 outages.stream().mapToLong(LargeCluster.Outage::residentBytes).max().orElse(0) / 1e6, "MB", Double.MAX_VALUE);
         long lookups = outages.stream().mapToLong(LargeCluster.Outage::lookups).sum();
         long lost = outages.stream().mapToLong(LargeCluster.Outage::failedLookups).sum();
         failed |= lost > 0;
         if (lookups > 0) {
-            table.row(what + ", lookups during the outage", Long.toString(lookups), "", "", "", "0 failed",
+            table.row(label + ", lookups during the outage", Long.toString(lookups), "", "", "", "0 failed",
                     lost == 0 ? "0 failed" : lost + " FAILED");
         }
     }
 
-    private void figure(String what, double value, String unit, double limit) {
-        table.row(what, "1", "", String.format(Locale.ROOT, "%.1f %s", value, unit), "",
+    private void metric(String label, double value, String unit, double limit) {
+        table.row(label, "1", "", String.format(Locale.ROOT, "%.1f %s", value, unit), "",
                 limit == Double.MAX_VALUE ? "" : String.format(Locale.ROOT, "%.0f", limit), value > limit ? "MISSED" : "");
     }
 
     private void restart() throws Exception {
         System.out.println("six processes: restart with " + options.volumes() + " volumes");
-        ManyVolumes.Figures figures =
-                ManyVolumes.measure(options.weed(), asking, ticker, yardstick, options.volumes(), options.restarts());
-        String what = "six processes, all killed and restarted with " + options.volumes() + " volumes, time ";
-        row(what + "to next write", figures.writeMillis(), START_MILLIS, START_MILLIS, 0);
-        row(what + "until every master finds all volumes", figures.foundMillis(), START_MILLIS, START_MILLIS, 0);
+        ManyVolumes.Results results =
+                ManyVolumes.measure(options.weed(), client, ticker, machineSpeed, options.volumes(), options.restarts());
+        String label = "six processes, all killed and restarted with " + options.volumes() + " volumes, time ";
+        row(label + "to next write", results.writeMillis(), START_MILLIS, START_MILLIS, 0);
+        row(label + "until every master finds all volumes", results.foundMillis(), START_MILLIS, START_MILLIS, 0);
     }
 
-    private void row(String what, List<Long> millis, long medianLimit, long mostLimit, int failures) {
+    private void row(String label, List<Long> millis, long medianLimit, long maxLimit, int failures) {
         failed |= failures > 0;
         if (millis.isEmpty()) return;
         double[] sorted = millis.stream().mapToDouble(Long::doubleValue).sorted().toArray();
         double median = Medians.of(millis, Long::doubleValue);
-        double most = sorted[sorted.length - 1];
-        String limit = medianLimit == mostLimit ? text((double) mostLimit) : text((double) medianLimit) + ", max " + text((double) mostLimit);
-        String remark = failures > 0 ? failures + " FAILED" : median > medianLimit || most > mostLimit ? "MISSED" : "";
-        table.row(what, Integer.toString(millis.size()), text(sorted[0]), text(median), text(most), limit, remark);
+        double max = sorted[sorted.length - 1];
+        String limit = medianLimit == maxLimit ? text((double) maxLimit) : text((double) medianLimit) + ", max " + text((double) maxLimit);
+        String remark = failures > 0 ? failures + " FAILED" : median > medianLimit || max > maxLimit ? "MISSED" : "";
+        table.row(label, Integer.toString(millis.size()), text(sorted[0]), text(median), text(max), limit, remark);
     }
 
     private static String text(double millis) {

@@ -17,7 +17,7 @@ import java.util.List;
  * @param only large-cluster scenarios to run; empty for all
  */
 record FailoverOptions(
-        Path weed, int rounds, int fresh, int volumes, int restarts, List<Deployment> forms, int servers, List<String> only) {
+        Path weed, int rounds, int fresh, int volumes, int restarts, List<Deployment> deployments, int servers, List<String> only) {
     static final String USAGE = "usage: bench failover [-rounds=30] [-fresh=3] [-volumes=1000] [-restarts=3] [-form=three|six|both]\n"
             + "       bench failover -servers=1000 -volumes=1000000 [-rounds=30] [-only=leader,rack,reconnect,restart,idle]";
     private static final List<String> PARTS = List.of("leader", "rack", "reconnect", "restart", "idle");
@@ -34,9 +34,9 @@ record FailoverOptions(
         if (servers < 0 || servers > MAX_SERVERS) {
             throw new IllegalArgumentException("-servers must be between 0 and " + MAX_SERVERS + ", got " + servers);
         }
-        int most = servers == 0 ? MAX_VOLUMES : MAX_SIMULATED_VOLUMES;
-        if (volumes < servers || volumes > most) {
-            throw new IllegalArgumentException("-volumes must be between " + servers + " and " + most + ", got " + volumes);
+        int maxVolumes = servers == 0 ? MAX_VOLUMES : MAX_SIMULATED_VOLUMES;
+        if (volumes < servers || volumes > maxVolumes) {
+            throw new IllegalArgumentException("-volumes must be between " + servers + " and " + maxVolumes + ", got " + volumes);
         }
         if (restarts < 1 || restarts > 100) throw new IllegalArgumentException("-restarts must be between 1 and 100, got " + restarts);
     }
@@ -56,12 +56,12 @@ record FailoverOptions(
         int fresh = 3;
         int volumes = 1_000;
         int restarts = 3;
-        List<Deployment> forms = List.of(Deployment.values());
+        List<Deployment> deployments = List.of(Deployment.values());
         int servers = 0;
         List<String> only = List.of();
         for (String argument : arguments) {
             String[] parts = argument.replaceFirst("^--?", "").split("=", 2);
-            if (!argument.startsWith("-") || parts.length < 2) throw unreadable(argument);
+            if (!argument.startsWith("-") || parts.length < 2) throw invalidArgument(argument);
             switch (parts[0]) {
                 case "weed" -> weed = Path.of(parts[1]);
                 case "rounds" -> rounds = number(argument, parts[1]);
@@ -70,20 +70,20 @@ record FailoverOptions(
                 case "restarts" -> restarts = number(argument, parts[1]);
                 case "servers" -> servers = number(argument, parts[1]);
                 case "only" -> only = List.of(parts[1].split(","));
-                case "form" -> forms = forms(argument, parts[1]);
-                default -> throw unreadable(argument);
+                case "form" -> deployments = deployments(argument, parts[1]);
+                default -> throw invalidArgument(argument);
             }
         }
-        return new FailoverOptions(weed.toAbsolutePath().normalize(), rounds, fresh, volumes, restarts, forms, servers, only);
+        return new FailoverOptions(weed.toAbsolutePath().normalize(), rounds, fresh, volumes, restarts, deployments, servers, only);
     }
 
-    private static List<Deployment> forms(String argument, String text) {
+    private static List<Deployment> deployments(String argument, String text) {
         if (text.equals("both")) return List.of(Deployment.values());
         List<Deployment> named = new ArrayList<>();
-        for (Deployment form : Deployment.values()) {
-            if (form.word.equals(text)) named.add(form);
+        for (Deployment deployment : Deployment.values()) {
+            if (deployment.argument.equals(text)) named.add(deployment);
         }
-        if (named.isEmpty()) throw unreadable(argument);
+        if (named.isEmpty()) throw invalidArgument(argument);
         return named;
     }
 
@@ -95,7 +95,7 @@ record FailoverOptions(
         }
     }
 
-    private static IllegalArgumentException unreadable(String argument) {
+    private static IllegalArgumentException invalidArgument(String argument) {
         return new IllegalArgumentException("invalid argument \"" + argument + "\"\n" + USAGE);
     }
 }

@@ -15,28 +15,28 @@ import java.util.concurrent.Future;
  */
 final class FreshClusters {
     private final Path weed;
-    private final TextClient asking;
+    private final TextClient client;
     private final Ticker ticker;
     private final List<Long> plainMillis = new ArrayList<>();
-    private final List<Long> copiedMillis = new ArrayList<>();
-    private int refused;
+    private final List<Long> replicatedMillis = new ArrayList<>();
+    private int failures;
 
-    FreshClusters(Path weed, TextClient asking, Ticker ticker) {
+    FreshClusters(Path weed, TextClient client, Ticker ticker) {
         this.weed = weed;
-        this.asking = asking;
+        this.client = client;
         this.ticker = ticker;
     }
 
-    void measure(Deployment form) throws Exception {
+    void measure(Deployment deployment) throws Exception {
         try (TestDirectory directory = TestDirectory.create("bench-fresh");
-                Cluster cluster = new Cluster(form, weed, directory, asking, 0);
+                Cluster cluster = new Cluster(deployment, weed, directory, client, 0);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Curl curl = new Curl(weed);
             long startNanos = ticker.nanos();
             cluster.startAll();
-            Future<Long> copied = threads.submit(() -> firstId(cluster, curl, 2, "?replication=001", startNanos));
+            Future<Long> replicated = threads.submit(() -> firstId(cluster, curl, 2, "?replication=001", startNanos));
             count(firstId(cluster, curl, 1, "", startNanos), plainMillis);
-            count(copied.get(), copiedMillis);
+            count(replicated.get(), replicatedMillis);
         }
     }
 
@@ -46,18 +46,18 @@ final class FreshClusters {
     }
 
     /** Like {@link #plainMillis}, but with two replicas. */
-    List<Long> copiedMillis() {
-        return copiedMillis;
+    List<Long> replicatedMillis() {
+        return replicatedMillis;
     }
 
     /** Returns the number of first requests that failed. */
-    int refused() {
-        return refused;
+    int failures() {
+        return failures;
     }
 
     private void count(long millis, List<Long> times) {
         if (millis < 0) {
-            refused++;
+            failures++;
         } else {
             times.add(millis);
         }

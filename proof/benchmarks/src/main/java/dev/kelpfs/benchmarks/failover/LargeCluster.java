@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
 final class LargeCluster implements AutoCloseable {
     private static final byte[] CONTENT = new byte[1024];
     /** Settle time between two failures. */
-    private static final Duration SETTLED = Duration.ofSeconds(5);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
     /** Additional settle time per volume: follower masters prepare to take over, and one of them has just restarted. */
-    private static final Duration SETTLED_EACH = Duration.ofNanos(25_000);
+    private static final Duration SETTLE_TIME_PER_VOLUME = Duration.ofNanos(25_000);
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +[0-9]+ +([0-9]+)");
 
     private final Cluster cluster;
-    private final TextClient asking;
+    private final TextClient http;
     private final Ticker ticker;
     private final int servers;
     private final int volumes;
@@ -46,12 +46,12 @@ final class LargeCluster implements AutoCloseable {
      * @param residentBytes the leader's peak resident memory
      * @param lookups number of lookups of an unaffected volume on a surviving master
      */
-    record Outage(long writeMillis, long knownMillis, long processorMillis, long residentBytes, long lookups, long failedLookups) {}
+    record Outage(long writeMillis, long convergenceMillis, long cpuMillis, long residentBytes, long lookups, long failedLookups) {}
 
-    private LargeCluster(Cluster cluster, TextClient asking, Ticker ticker, int servers, int volumes)
+    private LargeCluster(Cluster cluster, TextClient http, Ticker ticker, int servers, int volumes)
             throws IOException, InterruptedException {
         this.cluster = cluster;
-        this.asking = asking;
+        this.http = http;
         this.ticker = ticker;
         this.servers = servers;
         this.volumes = volumes / servers * servers;
@@ -61,20 +61,20 @@ final class LargeCluster implements AutoCloseable {
     }
 
     /** Starts the cluster and blocks until every master knows all volumes. */
-    static LargeCluster start(Path weed, TestDirectory directory, TextClient asking, Ticker ticker, int servers, int volumes)
+    static LargeCluster start(Path weed, TestDirectory directory, TextClient http, Ticker ticker, int servers, int volumes)
             throws IOException, InterruptedException {
-        Cluster masters = new Cluster(Deployment.SIX, weed, directory, asking, 0);
+        Cluster masters = new Cluster(Deployment.SIX, weed, directory, http, 0);
         LargeCluster cluster;
         try {
             masters.startMasters();
-            cluster = new LargeCluster(masters, asking, ticker, servers, volumes);
+            cluster = new LargeCluster(masters, http, ticker, servers, volumes);
         } catch (Throwable failed) {
             masters.close();
             throw failed;
         }
         try {
             long startNanos = ticker.nanos();
-            cluster.awaitKnown();
+            cluster.awaitConverged();
             System.out.printf("%s registered after %.1f s%n", cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
         } catch (Throwable failed) {
             cluster.close();
@@ -88,7 +88,7 @@ final class LargeCluster implements AutoCloseable {
      *
      * @return the leader
      */
-    private int awaitKnown() throws InterruptedException {
+    private int awaitConverged() throws InterruptedException {
         int leader = awaitConnected();
         for (int i = 0; i < Cluster.SERVERS; i++) {
             int master = i;
@@ -109,7 +109,7 @@ final class LargeCluster implements AutoCloseable {
 
     private boolean isFound(int master, int volume) {
         try {
-            return asking.text(cluster.master(master) + "/dir/lookup?volumeId=" + volume).contains("\"url\"");
+            return http.text(cluster.master(master) + "/dir/lookup?volumeId=" + volume).contains("\"url\"");
         } catch (IOException notYet) {
             return false;
         } catch (InterruptedException stopping) {
@@ -125,15 +125,15 @@ final class LargeCluster implements AutoCloseable {
     /** Kills the leader. */
     Outage killLeader() throws Exception {
         int leader = settledLeader();
-        Lookups asked = lookups((leader + 1) % Cluster.SERVERS);
+        Lookups probe = lookups((leader + 1) % Cluster.SERVERS);
         long[] before = new long[Cluster.SERVERS];
-        for (int i = 0; i < Cluster.SERVERS; i++) before[i] = processorMillis(i);
+        for (int i = 0; i < Cluster.SERVERS; i++) before[i] = cpuMillis(i);
         ManagedProcess process = cluster.masterProcess(leader);
         long startNanos = ticker.nanos();
         process.kill();
         long writeMillis = awaitWrite(startNanos);
         int next = awaitConnected();
-        Outage outage = outage(startNanos, writeMillis, next, before[next], asked);
+        Outage outage = outage(startNanos, writeMillis, next, before[next], probe);
         cluster.startMasters();
         return outage;
     }
@@ -144,13 +144,13 @@ final class LargeCluster implements AutoCloseable {
      */
     Outage killRack() throws Exception {
         int leader = settledLeader();
-        Lookups asked = lookups((leader + 1) % Cluster.SERVERS);
-        long before = processorMillis(leader);
+        Lookups probe = lookups((leader + 1) % Cluster.SERVERS);
+        long before = cpuMillis(leader);
         long startNanos = ticker.nanos();
         simulated.killRack();
         long writeMillis = awaitWrite(startNanos);
         await("the rack's volumes are gone", () -> !isFound(leader, 1) && !isFound(leader, simulated.lastVolumeOfFirstRack()));
-        Outage outage = outage(startNanos, writeMillis, leader, before, asked);
+        Outage outage = outage(startNanos, writeMillis, leader, before, probe);
         simulated.startRack();
         return outage;
     }
@@ -159,7 +159,7 @@ final class LargeCluster implements AutoCloseable {
     Outage reconnectAll() throws Exception {
         int leader = settledLeader();
         simulated.killAll();
-        long before = processorMillis(leader);
+        long before = cpuMillis(leader);
         long startNanos = ticker.nanos();
         simulated.startAll();
         long writeMillis = awaitWrite(startNanos);
@@ -177,27 +177,27 @@ final class LargeCluster implements AutoCloseable {
         cluster.startMasters();
         simulated.startAll();
         long writeMillis = awaitWrite(startNanos);
-        return outage(startNanos, writeMillis, awaitKnown(), 0, null);
+        return outage(startNanos, writeMillis, awaitConverged(), 0, null);
     }
 
     private int settledLeader() throws InterruptedException, KelpException {
-        awaitKnown();
-        Thread.sleep(SETTLED.plus(SETTLED_EACH.multipliedBy(volumes)));
-        int leader = awaitKnown();
+        awaitConverged();
+        Thread.sleep(SETTLE_TIME.plus(SETTLE_TIME_PER_VOLUME.multipliedBy(volumes)));
+        int leader = awaitConverged();
         client.put(NewFile.of(CONTENT), Placement.DEFAULT);
         return leader;
     }
 
     private Lookups lookups(int master) {
-        return Lookups.start(asking, cluster.master(master), Integer.toString(volumes), simulated.lastAddress());
+        return Lookups.start(http, cluster.master(master), Integer.toString(volumes), simulated.lastAddress());
     }
 
     private long awaitWrite(long startNanos) throws InterruptedException {
-        await("a file is stored", this::writes);
+        await("a file is stored", this::tryWrite);
         return ticker.since(startNanos).toMillis();
     }
 
-    private boolean writes() {
+    private boolean tryWrite() {
         try {
             client.put(NewFile.of(CONTENT), Placement.DEFAULT);
             return true;
@@ -206,41 +206,41 @@ final class LargeCluster implements AutoCloseable {
         }
     }
 
-    private Outage outage(long startNanos, long writeMillis, int leader, long processorBefore, Lookups asked)
+    private Outage outage(long startNanos, long writeMillis, int leader, long cpuBefore, Lookups probe)
             throws IOException, InterruptedException {
-        long knownMillis = ticker.since(startNanos).toMillis();
-        long processorMillis = processorMillis(leader) - processorBefore;
+        long convergenceMillis = ticker.since(startNanos).toMillis();
+        long cpuMillis = cpuMillis(leader) - cpuBefore;
         long residentBytes = cluster.masterProcess(leader).status().peakResidentBytes();
-        if (asked != null) asked.end();
-        return new Outage(writeMillis, knownMillis, processorMillis, residentBytes,
-                asked == null ? 0 : asked.asked(), asked == null ? 0 : asked.failed());
+        if (probe != null) probe.stop();
+        return new Outage(writeMillis, convergenceMillis, cpuMillis, residentBytes,
+                probe == null ? 0 : probe.sent(), probe == null ? 0 : probe.failed());
     }
 
-    private long processorMillis(int master) throws IOException {
-        return cluster.masterProcess(master).status().processorTime().toMillis();
+    private long cpuMillis(int master) throws IOException {
+        return cluster.masterProcess(master).status().cpuTime().toMillis();
     }
 
     /** Returns the leader's memory use per volume replica: its live heap, minus that of a master without volumes. */
-    double bytesPerCopy() throws IOException, InterruptedException {
-        return (double) (liveBytes(cluster.masterProcess(awaitKnown())) - idleBytes) / volumes;
+    double bytesPerReplica() throws IOException, InterruptedException {
+        return (double) (liveBytes(cluster.masterProcess(awaitConverged())) - idleBytes) / volumes;
     }
 
     /** Returns the fraction of a core that the leader uses when it handles only heartbeats. */
     double idleShare() throws IOException, InterruptedException, KelpException {
         int leader = settledLeader();
-        long before = processorMillis(leader);
+        long before = cpuMillis(leader);
         long startNanos = ticker.nanos();
         Thread.sleep(IDLE);
-        return (double) (processorMillis(leader) - before) / ticker.since(startNanos).toMillis();
+        return (double) (cpuMillis(leader) - before) / ticker.since(startNanos).toMillis();
     }
 
     /** Returns the total size of the process's live objects, in bytes. */
     private static long liveBytes(ManagedProcess process) throws IOException, InterruptedException {
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram");
-        Process asked = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String text = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        asked.waitFor();
+        Process probe = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String text = new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        probe.waitFor();
         Matcher total = TOTAL.matcher(text);
         if (!total.find()) throw new IOException(String.join(" ", command) + " printed " + text.lines().findFirst().orElse("nothing"));
         return Long.parseLong(total.group(1));

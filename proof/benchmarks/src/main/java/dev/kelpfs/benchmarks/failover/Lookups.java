@@ -6,21 +6,21 @@ import java.time.Duration;
 
 /** Looks up one volume on a master in a loop and counts the results. Read the counts after {@link #stop}. */
 final class Lookups {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofMillis(5);
 
-    private final TextClient asking;
-    private final String question;
+    private final TextClient client;
+    private final String url;
     private final String expected;
     private final Thread thread;
-    private volatile boolean ended;
-    private long asked;
+    private volatile boolean stopped;
+    private long sent;
     private long failed;
 
-    private Lookups(TextClient asking, String master, String volume, String expected) {
-        this.asking = asking;
+    private Lookups(TextClient client, String master, String volume, String expected) {
+        this.client = client;
         this.expected = expected;
-        this.question = master + "/dir/lookup?volumeId=" + volume;
+        this.url = master + "/dir/lookup?volumeId=" + volume;
         this.thread = new Thread(this::run, "lookups");
     }
 
@@ -29,8 +29,8 @@ final class Lookups {
      *
      * @param expected text that a correct response contains
      */
-    static Lookups start(TextClient asking, String master, String volume, String expected) {
-        Lookups lookups = new Lookups(asking, master, volume, expected);
+    static Lookups start(TextClient client, String master, String volume, String expected) {
+        Lookups lookups = new Lookups(client, master, volume, expected);
         lookups.thread.setDaemon(true);
         lookups.thread.start();
         return lookups;
@@ -38,10 +38,10 @@ final class Lookups {
 
     private void run() {
         try {
-            while (!ended) {
-                asked++;
+            while (!stopped) {
+                sent++;
                 if (!found()) failed++;
-                Thread.sleep(PAUSE.toMillis());
+                Thread.sleep(INTERVAL.toMillis());
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -50,19 +50,19 @@ final class Lookups {
 
     private boolean found() throws InterruptedException {
         try {
-            HttpResponse<String> answer = asking.ask(question, LIMIT);
-            boolean found = answer.statusCode() == 200 && answer.body().contains(expected);
-            if (!found) System.out.println("lookup " + question + " returned " + answer.statusCode() + " " + answer.body());
+            HttpResponse<String> response = client.get(url, TIMEOUT);
+            boolean found = response.statusCode() == 200 && response.body().contains(expected);
+            if (!found) System.out.println("lookup " + url + " returned " + response.statusCode() + " " + response.body());
             return found;
-        } catch (IOException away) {
-            System.out.println("lookup " + question + " failed: " + away);
+        } catch (IOException failure) {
+            System.out.println("lookup " + url + " failed: " + failure);
             return false;
         }
     }
 
     /** Returns the number of lookups sent. */
-    long asked() {
-        return asked;
+    long sent() {
+        return sent;
     }
 
     /** Returns the number of failed lookups. */
@@ -71,8 +71,8 @@ final class Lookups {
     }
 
     /** Stops the loop and waits for the last response. */
-    void end() throws InterruptedException {
-        ended = true;
+    void stop() throws InterruptedException {
+        stopped = true;
         thread.join();
     }
 }

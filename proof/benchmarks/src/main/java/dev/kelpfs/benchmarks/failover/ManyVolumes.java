@@ -29,46 +29,46 @@ final class ManyVolumes {
     private ManyVolumes() {}
 
     /** Per-restart times until the next write succeeds, and until every master finds every volume. */
-    record Figures(List<Long> writeMillis, List<Long> foundMillis) {}
+    record Results(List<Long> writeMillis, List<Long> foundMillis) {}
 
-    static Figures measure(Path weed, TextClient asking, Ticker ticker, MachineSpeed yardstick, int volumes, int restarts)
+    static Results measure(Path weed, TextClient client, Ticker ticker, MachineSpeed machineSpeed, int volumes, int restarts)
             throws Exception {
-        int mostVolumes = volumes / Cluster.SERVERS + BATCH;
+        int maxVolumes = volumes / Cluster.SERVERS + BATCH;
         try (TestDirectory directory = TestDirectory.create("bench-volumes");
-                Cluster cluster = new Cluster(Deployment.SIX, weed, directory, asking, mostVolumes)) {
+                Cluster cluster = new Cluster(Deployment.SIX, weed, directory, client, maxVolumes)) {
             Path file = directory.resolve("file");
             Files.write(file, new byte[1024]);
             Curl curl = new Curl(file);
             cluster.startAll();
             cluster.awaitHealthy();
-            Set<String> ids = grow(cluster, asking, volumes);
-            Await.until("a write succeeds", Await.LONGEST, () -> curl.write(cluster.master(0)));
-            Figures figures = new Figures(new ArrayList<>(), new ArrayList<>());
+            Set<String> ids = grow(cluster, client, volumes);
+            Await.until("a write succeeds", Await.MAX_TIMEOUT, () -> curl.write(cluster.master(0)));
+            Results results = new Results(new ArrayList<>(), new ArrayList<>());
             for (int restart = 1; restart <= restarts; restart++) {
                 System.out.println("restart " + restart + " of " + restarts);
                 cluster.killAll();
-                yardstick.measure();
+                machineSpeed.measure();
                 long startNanos = ticker.nanos();
                 cluster.startAll();
                 cluster.awaitOpen(0);
                 cluster.await("a file is stored", ticker, () -> curl.write(cluster.master(0)));
-                figures.writeMillis.add(ticker.since(startNanos).toMillis());
+                results.writeMillis.add(ticker.since(startNanos).toMillis());
                 awaitFound(cluster, ids);
-                figures.foundMillis.add(ticker.since(startNanos).toMillis());
+                results.foundMillis.add(ticker.since(startNanos).toMillis());
                 cluster.awaitHealthy();
             }
-            return figures;
+            return results;
         }
     }
 
-    private static Set<String> grow(Cluster cluster, TextClient asking, int volumes) throws Exception {
+    private static Set<String> grow(Cluster cluster, TextClient client, int volumes) throws Exception {
         String master = cluster.master(cluster.awaitLeader());
         Set<String> ids = new HashSet<>();
-        for (int asked = 0; ids.size() < volumes; asked++) {
-            if (asked > volumes / BATCH * 2 + 2) throw new IllegalStateException("the cluster has only " + ids.size() + " volumes");
+        for (int attempt = 0; ids.size() < volumes; attempt++) {
+            if (attempt > volumes / BATCH * 2 + 2) throw new IllegalStateException("the cluster has only " + ids.size() + " volumes");
             int count = Math.min(BATCH, volumes - ids.size());
-            asking.text(master + "/vol/grow?count=" + count + "&collection=c" + asked);
-            Matcher found = VOLUME.matcher(asking.text(master + "/vol/status"));
+            client.text(master + "/vol/grow?count=" + count + "&collection=c" + attempt);
+            Matcher found = VOLUME.matcher(client.text(master + "/vol/status"));
             while (found.find()) ids.add(found.group(1));
             System.out.println(ids.size() + " volumes");
         }
@@ -85,7 +85,7 @@ final class ManyVolumes {
                 RpcChannels channels = new RpcChannels(runtime)) {
             for (int i = 0; i < Cluster.SERVERS; i++) {
                 ServerAddress master = ServerAddress.parse(cluster.master(i));
-                Await.until(master + " finds all volumes", Await.LONGEST, () -> {
+                Await.until(master + " finds all volumes", Await.MAX_TIMEOUT, () -> {
                     List<VolumeIdLocation> found = SeaweedGrpc.newBlockingStub(channels.to(master))
                             .withDeadlineAfter(1, TimeUnit.SECONDS).lookupVolume(all).getVolumeIdLocationsList();
                     return found.size() == ids.size() && found.stream().allMatch(volume -> volume.getLocationsCount() > 0);

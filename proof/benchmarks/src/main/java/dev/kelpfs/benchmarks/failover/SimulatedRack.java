@@ -85,10 +85,10 @@ final class SimulatedRack implements AutoCloseable {
         files.createContext("/", SimulatedRack::store);
         files.start();
         for (SimulatedServer server : servers) {
-            RpcChannels own = new RpcChannels(shared.runtime);
-            channels.add(own);
+            RpcChannels serverChannels = new RpcChannels(shared.runtime);
+            channels.add(serverChannels);
             loops.add(HeartbeatLoop.start(
-                    shared.masters, new KnownMasters(new MemoryDisk(), Path.of("/")), server.node, () -> server.snapshot, own,
+                    shared.masters, new KnownMasters(new MemoryDisk(), Path.of("/")), server.node, () -> server.snapshot, serverChannels,
                     shared.ticker, new NoEvents(), reason -> System.out.println(server.node.nodeId() + " would stop: " + reason)));
         }
     }

@@ -16,8 +16,8 @@ final class TextClient implements AutoCloseable {
      *
      * @param timeout the request timeout
      */
-    HttpResponse<String> ask(String hostAndPath, Duration limit) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create("http://" + hostAndPath)).timeout(limit).build(),
+    HttpResponse<String> get(String hostAndPath, Duration timeout) throws IOException, InterruptedException {
+        return http.send(HttpRequest.newBuilder(URI.create("http://" + hostAndPath)).timeout(timeout).build(),
                 HttpResponse.BodyHandlers.ofString());
     }
 
@@ -27,9 +27,9 @@ final class TextClient implements AutoCloseable {
      * @throws IOException if the status is not 200, or the request times out
      */
     String text(String hostAndPath) throws IOException, InterruptedException {
-        HttpResponse<String> answer = ask(hostAndPath, Duration.ofSeconds(30));
-        if (answer.statusCode() != 200) throw new IOException(hostAndPath + " returned " + answer.statusCode() + " " + answer.body());
-        return answer.body();
+        HttpResponse<String> response = get(hostAndPath, Duration.ofSeconds(30));
+        if (response.statusCode() != 200) throw new IOException(hostAndPath + " returned " + response.statusCode() + " " + response.body());
+        return response.body();
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 
 /** Measures how the cost of an assign request scales with the number of volumes on a master. */
 public final class AssignHarness {
-    private static final double TIMES_AT_MOST = 1.1;
+    private static final double MAX_RATIO = 1.1;
 
     private AssignHarness() {}
 
@@ -22,8 +22,8 @@ public final class AssignHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("assign", args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -31,11 +31,11 @@ public final class AssignHarness {
         MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
         row(table, "dir/assign, 1,000 volumes on 10 servers", "%,.0f/s", rounds, round -> round.few().perSecond());
         row(table, "dir/assign, a million volumes on 1,000 servers", "%,.0f/s", rounds, round -> round.many().perSecond());
-        row(table, "master CPU time per assign, 1,000 volumes", "%.1f µs", rounds, round -> round.few().processorMicros());
-        row(table, "master CPU time per assign, a million volumes", "%.1f µs", rounds, round -> round.many().processorMicros());
-        row(table, "  ratio", "%.2f", rounds, AssignScaling.Round::timesAsLong);
-        double times = Medians.of(rounds, AssignScaling.Round::timesAsLong);
-        System.out.println("\nKelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + rounds.size() + " rounds\n\n" + table.render() + "\nTarget: a ratio of at most " + TIMES_AT_MOST + (times > TIMES_AT_MOST ? ", MISSED" : ""));
+        row(table, "master CPU time per assign, 1,000 volumes", "%.1f µs", rounds, round -> round.few().cpuMicros());
+        row(table, "master CPU time per assign, a million volumes", "%.1f µs", rounds, round -> round.many().cpuMicros());
+        row(table, "  ratio", "%.2f", rounds, AssignScaling.Round::cpuRatio);
+        double ratio = Medians.of(rounds, AssignScaling.Round::cpuRatio);
+        System.out.println("\nKelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + rounds.size() + " rounds\n\n" + table.render() + "\nTarget: a ratio of at most " + MAX_RATIO + (ratio > MAX_RATIO ? ", MISSED" : ""));
     }
 
     private static void row(

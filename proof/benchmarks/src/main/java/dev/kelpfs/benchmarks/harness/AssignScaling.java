@@ -2,7 +2,7 @@ package dev.kelpfs.benchmarks.harness;
 
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.OwnLoad;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.ServerAddress;
@@ -35,10 +35,10 @@ final class AssignScaling {
     /** A million volumes need more than the master's default heap. */
     private static final String MEMORY = "-Xmx2000m";
     private static final int CONNECTIONS = 64;
-    private static final Duration LOAD = Duration.ofSeconds(2);
+    private static final Duration LOAD_DURATION = Duration.ofSeconds(2);
     private static final double NANOS_PER_MICRO = 1e3;
     /** Timeout for master startup, and then for each server's volumes to register. */
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private AssignScaling() {}
 
@@ -47,13 +47,13 @@ final class AssignScaling {
      *
      * @param cpuMicros master CPU time per assign request
      */
-    record Rate(double perSecond, double processorMicros) {}
+    record Rate(double perSecond, double cpuMicros) {}
 
     /** Results of one round. */
     record Round(Rate few, Rate many) {
         /** Returns the ratio of CPU times, which is used because the machine may be shared. */
-        double timesAsLong() {
-            return many.processorMicros / few.processorMicros;
+        double cpuRatio() {
+            return many.cpuMicros / few.cpuMicros;
         }
     }
 
@@ -70,11 +70,11 @@ final class AssignScaling {
             process = ManagedProcess.start(ProcessPlan.of(name, directory.path(), List.of(weed.toString()))
                     .withEnvironment("KELP_JAVA_OPTS", MEMORY)
                     .withArguments("master", "-ip=" + HOST, "-port=" + ports.http(), "-mdir=" + directory.resolve(name)));
-            process.awaitUntil("the master is listening", LIMIT, () -> MeasuredServers.canConnect(address));
+            process.awaitUntil("the master is listening", TIMEOUT, () -> MeasuredServers.canConnect(address));
             servers = new SimulatedServers(runtime, new ServerAddress(HOST, ports.http(), ports.grpc()), count, volumesEach);
             for (int server = 1; server <= count; server++) {
                 int last = server * volumesEach;
-                process.awaitUntil("the volumes of server " + server + " of " + count + " are registered", LIMIT, () -> http.isKnown(address, last));
+                process.awaitUntil("the volumes of server " + server + " of " + count + " are registered", TIMEOUT, () -> http.isKnown(address, last));
             }
         }
 
@@ -93,7 +93,7 @@ final class AssignScaling {
                 Master many = new Master(weed, directory, http, runtime, MANY_SERVERS, MANY_VOLUMES_EACH)) {
             Path targets = Files.writeString(directory.resolve("targets"), "/dir/assign\n");
             LoadGenerator load =
-                    WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new OwnLoad(ticker));
+                    WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
             List<Round> measured = new ArrayList<>();
             for (int round = 0; round <= rounds; round++) {
                 Round now = new Round(rate(load, few, targets), rate(load, many, targets));
@@ -106,12 +106,12 @@ final class AssignScaling {
     }
 
     private static Rate rate(LoadGenerator load, Master master, Path targets) throws IOException, InterruptedException {
-        Duration before = master.process.status().processorTime();
-        LoadResult result = load.run(Workload.get(master.address, targets), CONNECTIONS, LOAD);
+        Duration before = master.process.status().cpuTime();
+        LoadResult result = load.run(Workload.get(master.address, targets), CONNECTIONS, LOAD_DURATION);
         if (result.failures() > 0) {
             throw new IOException(result.failures() + " assign requests failed or took longer than two seconds; is the machine busy?");
         }
-        Duration processor = master.process.status().processorTime().minus(before);
-        return new Rate(result.perSecond(), processor.toNanos() / NANOS_PER_MICRO / result.requests());
+        Duration cpuTime = master.process.status().cpuTime().minus(before);
+        return new Rate(result.perSecond(), cpuTime.toNanos() / NANOS_PER_MICRO / result.requests());
     }
 }

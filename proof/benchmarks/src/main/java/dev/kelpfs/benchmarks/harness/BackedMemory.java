@@ -16,7 +16,7 @@ final class BackedMemory {
     private BackedMemory() {}
 
     /** Touches this much memory, up to 2 GiB, and frees it immediately. */
-    static void claim(long bytes) {
+    static void preTouch(long bytes) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment memory = arena.allocate(Math.min(bytes, MAX_BYTES));
             for (long at = 0; at < memory.byteSize(); at += PAGE_BYTES) memory.set(ValueLayout.JAVA_BYTE, at, (byte) 1);

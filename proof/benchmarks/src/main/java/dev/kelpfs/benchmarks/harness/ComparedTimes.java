@@ -49,7 +49,7 @@ final class ComparedTimes {
     }
 
     /** Adds a baseline row. */
-    void usual(String name, List<Double> seconds) {
+    void baseline(String name, List<Double> seconds) {
         row(name, text("%.2f s", median(seconds)), "", "");
     }
 
@@ -58,14 +58,14 @@ final class ComparedTimes {
      *
      * @param maxRatio maximum allowed ratio to the baseline
      */
-    void compared(String name, List<Double> seconds, List<Double> usual, double atMost) {
-        double times = median(seconds) / median(usual);
-        row("  " + name, text("%.2f s", median(seconds)) + text(", %.2fx", times), text("<= %.2fx", atMost),
-                times > atMost ? "MISSED" : "");
+    void compared(String name, List<Double> seconds, List<Double> baseline, double maxRatio) {
+        double ratio = median(seconds) / median(baseline);
+        row("  " + name, text("%.2f s", median(seconds)) + text(", %.2fx", ratio), text("<= %.2fx", maxRatio),
+                ratio > maxRatio ? "MISSED" : "");
     }
 
-    void megabytes(String name, long bytes, int atMost) {
-        row(name, text("%.0f MB", bytes / 1e6), text("<= %.0f MB", atMost), bytes / 1e6 > atMost ? "MISSED" : "");
+    void megabytes(String name, long bytes, int maxRatio) {
+        row(name, text("%.0f MB", bytes / 1e6), text("<= %.0f MB", maxRatio), bytes / 1e6 > maxRatio ? "MISSED" : "");
     }
 
     /** Adds a row and also prints it immediately, since the next one may take minutes. */

@@ -20,11 +20,11 @@ public final class ConsoleHarness {
     private static final int SERVERS = 50;
     private static final int VOLUMES = 10_000;
     private static final int OBJECTS = 1_000_000;
-    private static final double MOST_MILLIS = 1000;
-    private static final double MOST_SHARE = 0.01;
-    private static final Duration LONGEST_START = Duration.ofMinutes(2);
+    private static final double MAX_PAGE_MILLIS = 1000;
+    private static final double MAX_IDLE_CPU = 0.01;
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
     /** Time for JIT compilation to settle after startup. */
-    private static final Duration SETTLED = Duration.ofSeconds(30);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     private final Ticker ticker = Ticker.system();
@@ -41,8 +41,8 @@ public final class ConsoleHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("console", args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -56,18 +56,18 @@ public final class ConsoleHarness {
             try (S3Servers servers = new S3Servers(http, options.weed(), directory);
                     SimulatedVolumeServers simulated = new SimulatedVolumeServers(
                             List.of(address(servers)), SERVERS, VOLUMES / SERVERS, ticker)) {
-                servers.kelp().awaitUntil("the master knows all volume servers", LONGEST_START,
+                servers.kelp().awaitUntil("the master knows all volume servers", STARTUP_TIMEOUT,
                         () -> simulated.connectedTo(address(servers)) == SERVERS);
                 System.out.println("measuring idle CPU without and with the console");
-                Thread.sleep(SETTLED);
-                double before = share(servers.kelp());
-                double with;
-                double own;
+                Thread.sleep(SETTLE_TIME);
+                double before = idleCpu(servers.kelp());
+                double during;
+                double consoleCpu;
                 try (ConsolePages console = ConsolePages.start(servers, options.weed(), directory)) {
-                    Thread.sleep(SETTLED);
-                    long startMillis = processorMillis(console.process());
-                    with = share(servers.kelp());
-                    own = (double) (processorMillis(console.process()) - startMillis) / IDLE.toMillis();
+                    Thread.sleep(SETTLE_TIME);
+                    long startMillis = cpuMillis(console.process());
+                    during = idleCpu(servers.kelp());
+                    consoleCpu = (double) (cpuMillis(console.process()) - startMillis) / IDLE.toMillis();
                     console.logIn();
                     for (String page : pages(console)) time(console, page, options.rounds());
                     System.out.printf(Locale.ROOT, "%nKelp %s, JDK %s, %d rounds; %d volume servers, %,d volumes, %,d objects under" + " %s%n%n%s%n",
@@ -75,7 +75,7 @@ public final class ConsoleHarness {
                             table.render());
                 }
                 System.out.printf(Locale.ROOT, "idle CPU, as a share of one core: console %.2f %% (target: at most %.0f %%);" + " master, filer and gateway %.2f %% before, %.2f %% with and %.2f %% after the console%n",
-                        100 * own, 100 * MOST_SHARE, 100 * before, 100 * with, 100 * share(servers.kelp()));
+                        100 * consoleCpu, 100 * MAX_IDLE_CPU, 100 * before, 100 * during, 100 * idleCpu(servers.kelp()));
             }
         }
     }
@@ -98,10 +98,10 @@ public final class ConsoleHarness {
         double first = console.millis(page);
         List<Double> others = new ArrayList<>();
         for (int round = 0; round < rounds; round++) others.add(console.millis(page));
-        double longest = others.stream().mapToDouble(millis -> millis).max().orElseThrow();
+        double max = others.stream().mapToDouble(millis -> millis).max().orElseThrow();
         String name = page.isEmpty() ? "overview" : page.length() > 60 ? page.substring(0, 60) + "…" : page;
-        table.row(name, text(first), text(Medians.of(others, millis -> millis)), text(longest), "<= " + text(MOST_MILLIS),
-                Math.max(first, longest) > MOST_MILLIS ? "MISSED" : "");
+        table.row(name, text(first), text(Medians.of(others, millis -> millis)), text(max), "<= " + text(MAX_PAGE_MILLIS),
+                Math.max(first, max) > MAX_PAGE_MILLIS ? "MISSED" : "");
     }
 
     private static String text(double millis) {
@@ -109,14 +109,14 @@ public final class ConsoleHarness {
     }
 
     /** Returns the fraction of a core that a process uses when idle. */
-    private double share(ManagedProcess process) throws IOException, InterruptedException {
-        long before = processorMillis(process);
+    private double idleCpu(ManagedProcess process) throws IOException, InterruptedException {
+        long before = cpuMillis(process);
         long startNanos = ticker.nanos();
         Thread.sleep(IDLE);
-        return (double) (processorMillis(process) - before) / ticker.since(startNanos).toMillis();
+        return (double) (cpuMillis(process) - before) / ticker.since(startNanos).toMillis();
     }
 
-    private static long processorMillis(ManagedProcess process) throws IOException {
-        return process.status().processorTime().toMillis();
+    private static long cpuMillis(ManagedProcess process) throws IOException {
+        return process.status().cpuTime().toMillis();
     }
 }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** Runs {@code weed admin} as a separate process, with a logged-in client. Not thread-safe. */
 final class ConsolePages implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern NEXT = Pattern.compile("rel=\"next\" href=\"([^\"]+)\"");
 
     private final HttpClient client = HttpClient.newBuilder().cookieHandler(new CookieManager()).followRedirects(Redirect.NORMAL).build();
@@ -46,7 +46,7 @@ final class ConsolePages implements AutoCloseable {
         ConsolePages started = new ConsolePages(port, process);
         boolean isUp = false;
         try {
-            process.awaitUntil("the console responds", START_LIMIT, () -> started.get("login").statusCode() == 200);
+            process.awaitUntil("the console responds", STARTUP_TIMEOUT, () -> started.get("login").statusCode() == 200);
             isUp = true;
             return started;
         } finally {
@@ -66,8 +66,8 @@ final class ConsolePages implements AutoCloseable {
         HttpRequest request = HttpRequest.newBuilder(address("login")).header("Origin", "http://" + HOST + ":" + port.http())
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString("key=" + S3Servers.ACCESS_KEY + "&secret=" + S3Servers.SECRET_KEY)).build();
-        HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-        if (!answer.body().contains("Log out")) throw new IOException("the console rejected the access key: " + answer.body());
+        HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+        if (!response.body().contains("Log out")) throw new IOException("the console rejected the access key: " + response.body());
     }
 
     private HttpResponse<String> get(String page) throws IOException, InterruptedException {
@@ -77,10 +77,10 @@ final class ConsolePages implements AutoCloseable {
     /** Returns the time to load the whole page, in milliseconds. */
     double millis(String page) throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
-        HttpResponse<String> answer = get(page);
+        HttpResponse<String> response = get(page);
         double millis = ticker.since(startNanos).toNanos() / 1e6;
-        if (answer.statusCode() == 200) return millis;
-        throw new IOException("page " + page + " returned " + answer.statusCode() + ": " + answer.body());
+        if (response.statusCode() == 200) return millis;
+        throw new IOException("page " + page + " returned " + response.statusCode() + ": " + response.body());
     }
 
     /** Returns the target of the page's "Next" link. */

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.OwnLoad;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.Ticker;
@@ -31,13 +31,13 @@ public final class CopiesHarness {
     private static final Duration WARM_UP = Duration.ofSeconds(3);
 
     /** The replica counts being compared. */
-    private enum Copies {
+    private enum Replicas {
         ONE("000"),
         TWO("001");
 
         final String replication;
 
-        Copies(String replication) {
+        Replicas(String replication) {
             this.replication = replication;
         }
     }
@@ -46,14 +46,14 @@ public final class CopiesHarness {
     private final Ticker ticker;
     private final RandomGenerator random;
     private final byte[] content;
-    private final Map<Copies, List<Sample>> samples = new EnumMap<>(Copies.class);
+    private final Map<Replicas, List<Sample>> samples = new EnumMap<>(Replicas.class);
 
     private CopiesHarness(HarnessOptions options, Ticker ticker, Seed seed) {
         this.options = options;
         this.ticker = ticker;
         this.random = seed.random();
         this.content = seed.bytes(FILE_BYTES);
-        for (Copies copies : Copies.values()) samples.put(copies, new ArrayList<>());
+        for (Replicas replicas : Replicas.values()) samples.put(replicas, new ArrayList<>());
     }
 
     /**
@@ -65,8 +65,8 @@ public final class CopiesHarness {
         CopiesHarness harness;
         try {
             harness = new CopiesHarness(HarnessOptions.parse(args), Ticker.system(), Seed.announced("bench copies"));
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -77,34 +77,34 @@ public final class CopiesHarness {
 
     private void measure() throws IOException, InterruptedException {
         try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-copies");
-                CopyServers servers = CopyServers.start(http, options.weed(), directory)) {
-            LoadGenerator load = options.ownLoad() ? new OwnLoad(ticker)
-                    : WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new OwnLoad(ticker));
+                ReplicaServers servers = ReplicaServers.start(http, options.weed(), directory)) {
+            LoadGenerator load = options.ownLoad() ? new BuiltInLoad(ticker)
+                    : WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
             for (int round = 0; round <= options.rounds(); round++) {
                 boolean warmUp = round == 0;
                 System.out.println(warmUp ? "warming up" : "round " + round + " of " + options.rounds());
-                for (Copies copies : Copies.values()) {
+                for (Replicas replicas : Replicas.values()) {
                     Duration duration = warmUp ? WARM_UP : Duration.ofSeconds(options.seconds());
                     Path fresh = directory.resolve("fresh");
                     // Assign ids from volumes on the server under load.
-                    String query = "&replication=" + copies.replication
+                    String query = "&replication=" + replicas.replication
                             + "&dataNode=" + HttpFiles.hostPort(servers.first().address());
                     new TargetFiles(http, servers.master().address(), query, random)
                             .writeFresh(fresh, (int) (FRESH_IDS_PER_SECOND * duration.toSeconds()));
                     Sample sample = measure(load, servers, fresh, duration);
-                    if (!warmUp) requireNonNull(samples.get(copies)).add(sample);
+                    if (!warmUp) requireNonNull(samples.get(replicas)).add(sample);
                 }
             }
         }
     }
 
-    private Sample measure(LoadGenerator load, CopyServers servers, Path fresh, Duration duration)
+    private Sample measure(LoadGenerator load, ReplicaServers servers, Path fresh, Duration duration)
             throws IOException, InterruptedException {
         Workload workload = new Workload(servers.first().address(), "POST", fresh, Workload.Order.SEQUENTIAL,
                 List.of("Content-Type: application/octet-stream"), content);
-        Duration before = servers.volumeProcessorTime();
+        Duration before = servers.volumeCpuTime();
         LoadResult result = load.run(workload, options.connections(), duration);
-        Duration used = servers.volumeProcessorTime().minus(before);
+        Duration used = servers.volumeCpuTime().minus(before);
         return new Sample(result, used.toNanos() / 1e3 / Math.max(1, result.requests()));
     }
 
@@ -115,19 +115,19 @@ public final class CopiesHarness {
     private String render() {
         MarkdownTable table =
                 new MarkdownTable("POST 1 KiB, raw", "median", "vs. 000", "minimum", "CPU µs/request", "p50 ms", "p99 ms", "");
-        double one = Medians.of(requireNonNull(samples.get(Copies.ONE)), Sample::perSecond);
-        for (Copies copies : Copies.values()) {
-            List<Sample> all = requireNonNull(samples.get(copies));
+        double one = Medians.of(requireNonNull(samples.get(Replicas.ONE)), Sample::perSecond);
+        for (Replicas replicas : Replicas.values()) {
+            List<Sample> all = requireNonNull(samples.get(replicas));
             double perSecond = Medians.of(all, Sample::perSecond);
             double percent = 100 * perSecond / one;
             long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();
-            boolean missed = copies == Copies.TWO && percent < MIN_PERCENT;
+            boolean missed = replicas == Replicas.TWO && percent < MIN_PERCENT;
             table.row(
-                    "replication " + copies.replication,
+                    "replication " + replicas.replication,
                     text("%,.0f/s", perSecond),
                     text("%.0f %%", percent),
-                    copies == Copies.TWO ? MIN_PERCENT + " %" : "",
-                    text("%.1f", Medians.of(all, Sample::processorMicros)),
+                    replicas == Replicas.TWO ? MIN_PERCENT + " %" : "",
+                    text("%.1f", Medians.of(all, Sample::cpuMicros)),
                     text("%.2f", Medians.of(all, Sample::p50Millis)),
                     text("%.2f", Medians.of(all, Sample::p99Millis)),
                     failed > 0 ? failed + " FAILED" : missed ? "MISSED" : "");

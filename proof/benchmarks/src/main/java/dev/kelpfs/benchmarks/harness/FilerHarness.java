@@ -37,8 +37,8 @@ public final class FilerHarness {
         FilerHarness harness;
         try {
             harness = new FilerHarness(FilerOptions.parse(args));
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -62,7 +62,7 @@ public final class FilerHarness {
 
     private void withServer(LoadGenerator load, TestDirectory directory) throws IOException, InterruptedException {
         HarnessOptions common = options.common();
-        try (HttpFiles http = new HttpFiles(); OneProcess server = OneProcess.start(http, common.weed(), directory)) {
+        try (HttpFiles http = new HttpFiles(); AllInOneServer server = AllInOneServer.start(http, common.weed(), directory)) {
             if (options.parts().contains(FilerOptions.SMALL)) {
                 Path lists = Files.createDirectories(directory.resolve("targets"));
                 failures += new FilerSmallFiles(common, http, server, load, lists, seed.bytes(SMALL_FILE_BYTES)).measure(table);
@@ -79,7 +79,7 @@ public final class FilerHarness {
     private void names() throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(options.common().directory(), "kelp-bench-names-");
         try {
-            ManyNames.measure(directory, options.names(), table);
+            ManyEntries.measure(directory, options.names(), table);
         } finally {
             RealDisk.create().deleteTree(directory);
         }

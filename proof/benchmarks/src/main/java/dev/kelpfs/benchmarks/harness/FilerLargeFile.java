@@ -12,7 +12,7 @@ import java.util.Locale;
 final class FilerLargeFile {
     private static final int PIECE_BYTES = 64 << 20;
     private static final double MIB = 1 << 20;
-    private static final int LEAST_PERCENT = 70;
+    private static final int MIN_PERCENT = 70;
 
     private final Ticker ticker;
     private final int pieces;
@@ -33,7 +33,7 @@ final class FilerLargeFile {
         void run() throws IOException, InterruptedException;
     }
 
-    void measure(HttpFiles http, OneProcess server, byte[] content, MarkdownTable table) throws IOException, InterruptedException {
+    void measure(HttpFiles http, AllInOneServer server, byte[] content, MarkdownTable table) throws IOException, InterruptedException {
         ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
         while (piece.hasRemaining()) piece.put(content, 0, Math.min(content.length, piece.remaining()));
         piece.flip();
@@ -67,7 +67,7 @@ final class FilerLargeFile {
         double percent = 100 * path / id;
         table.row(method + " of 64 MiB by file id", text("%,.0f MiB/s", id), "", "", "");
         table.row(method + " of " + size + " by path", text("%,.0f MiB/s", path), text("%.0f %% of the by-id rate", percent),
-                "at least " + LEAST_PERCENT + " %" + (percent < LEAST_PERCENT ? " MISSED" : ""), "");
+                "at least " + MIN_PERCENT + " %" + (percent < MIN_PERCENT ? " MISSED" : ""), "");
     }
 
     private void time(List<Double> rates, int count, Work work) throws IOException, InterruptedException {

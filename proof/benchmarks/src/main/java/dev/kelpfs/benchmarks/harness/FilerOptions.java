@@ -44,8 +44,8 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
                 else common.add(argument);
             }
             return new FilerOptions(HarnessOptions.parse(common.toArray(String[]::new)), parts, names, renamed, mebibytes);
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(String.valueOf(wrong.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
         }
     }
 
@@ -55,10 +55,10 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
         throw new IllegalArgumentException("-only must be a subset of " + new TreeSet<>(ALL) + ", got " + text);
     }
 
-    private static int number(String argument, String value, int least, int most) {
-        if (value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= least && Integer.parseInt(value) <= most) {
+    private static int number(String argument, String value, int min, int max) {
+        if (value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= min && Integer.parseInt(value) <= max) {
             return Integer.parseInt(value);
         }
-        throw new IllegalArgumentException("expected a number between " + least + " and " + most + " in " + argument);
+        throw new IllegalArgumentException("expected a number between " + min + " and " + max + " in " + argument);
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 final class FilerRenames {
     private static final int THREADS = 64;
     private static final int WARM_UP = 200;
-    private static final double MOST_TIMES = 5;
+    private static final double MAX_RATIO = 5;
     private static final int FILE_MODE = 0644;
 
     private final Ticker ticker;
@@ -52,11 +52,11 @@ final class FilerRenames {
                 // that.
                 create(client, "/full-" + (i + 1), "last", FILE_MODE);
             }
-            double times = Medians.of(full, millis -> millis) / Medians.of(empty, millis -> millis);
+            double ratio = Medians.of(full, millis -> millis) / Medians.of(empty, millis -> millis);
             table.row("rename of an empty directory", text("%.2f ms", Medians.of(empty, millis -> millis)), "", "", "");
             table.row(String.format(Locale.ROOT, "rename of a directory with %,d files", files),
-                    text("%.2f ms", Medians.of(full, millis -> millis)), text("%.1f times as long", times),
-                    "at most 5" + (times > MOST_TIMES ? " MISSED" : ""), "");
+                    text("%.2f ms", Medians.of(full, millis -> millis)), text("%.1f times as long", ratio),
+                    "at most 5" + (ratio > MAX_RATIO ? " MISSED" : ""), "");
         }
     }
 

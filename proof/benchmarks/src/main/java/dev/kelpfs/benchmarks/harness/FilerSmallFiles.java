@@ -40,7 +40,7 @@ final class FilerSmallFiles {
 
     private final HarnessOptions options;
     private final HttpFiles http;
-    private final OneProcess server;
+    private final AllInOneServer server;
     private final LoadGenerator load;
     private final Path directory;
     private final byte[] content;
@@ -66,7 +66,7 @@ final class FilerSmallFiles {
      *
      * @param directory where target lists are written
      */
-    FilerSmallFiles(HarnessOptions options, HttpFiles http, OneProcess server, LoadGenerator load, Path directory, byte[] content) {
+    FilerSmallFiles(HarnessOptions options, HttpFiles http, AllInOneServer server, LoadGenerator load, Path directory, byte[] content) {
         this.options = options;
         this.http = http;
         this.server = server;
@@ -131,10 +131,10 @@ final class FilerSmallFiles {
             }
         };
         boolean writes = kind == Load.POST_BY_ID || kind == Load.PUT_BY_PATH;
-        if (writes) BackedMemory.claim(2L * fresh(duration) * content.length);
-        Duration before = server.processorTime();
+        if (writes) BackedMemory.preTouch(2L * fresh(duration) * content.length);
+        Duration before = server.cpuTime();
         LoadResult result = load.run(workload, options.connections(), duration);
-        return new Sample(result, server.processorTime().minus(before).toNanos() / 1e3 / Math.max(1, result.requests()));
+        return new Sample(result, server.cpuTime().minus(before).toNanos() / 1e3 / Math.max(1, result.requests()));
     }
 
     private static int fresh(Duration duration) {
@@ -182,17 +182,17 @@ final class FilerSmallFiles {
         return requireNonNull(samples.get(kind)).get(round).perSecond();
     }
 
-    private void share(MarkdownTable table, Load kind, List<Double> shares, int least, int aim) {
+    private void share(MarkdownTable table, Load kind, List<Double> shares, int minPercent, int goalPercent) {
         double percent = 100 * Medians.of(shares, share -> share);
-        row(table, kind, text("%.0f %% of the by-id rate", percent), "at least " + least + " %, goal " + aim + " %" + (percent < least ? " MISSED" : ""));
+        row(table, kind, text("%.0f %% of the by-id rate", percent), "at least " + minPercent + " %, goal " + goalPercent + " %" + (percent < minPercent ? " MISSED" : ""));
     }
 
-    private void row(MarkdownTable table, Load kind, String share, String asked) {
+    private void row(MarkdownTable table, Load kind, String share, String target) {
         List<Sample> all = requireNonNull(samples.get(kind));
         long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();
         String title = kind.title + (failed > 0 ? ", " + failed + " FAILED" : "");
-        table.row(title, text("%,.0f/s", Medians.of(all, Sample::perSecond)), share, asked,
-                text("%.1f µs CPU, p50 ", Medians.of(all, Sample::processorMicros))
+        table.row(title, text("%,.0f/s", Medians.of(all, Sample::perSecond)), share, target,
+                text("%.1f µs CPU, p50 ", Medians.of(all, Sample::cpuMicros))
                         + text("%.2f ms, p99 ", Medians.of(all, Sample::p50Millis)) + text("%.2f ms", Medians.of(all, Sample::p99Millis)));
     }
 

@@ -3,7 +3,7 @@ package dev.kelpfs.benchmarks.harness;
 import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.benchmarks.load.LoadGenerator;
-import dev.kelpfs.benchmarks.load.OwnLoad;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.Ticker;
@@ -20,7 +20,7 @@ import java.util.Map;
 /** Runs all measurements in rounds and prints the results table. Exits with status 1 if any request failed. */
 public final class Harness {
     private static final int FILE_BYTES = 1024;
-    private static final Duration SETTLE = Duration.ofSeconds(4);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(4);
     private static final Duration WARM_UP = Duration.ofSeconds(3);
 
     private final HarnessOptions options;
@@ -45,8 +45,8 @@ public final class Harness {
         Report report;
         try {
             report = new Harness(HarnessOptions.parse(args), Ticker.system(), seed).measure();
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -57,14 +57,14 @@ public final class Harness {
     private Report measure() throws IOException, InterruptedException {
         List<Duration> starts = new ArrayList<>();
         try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench")) {
-            SmallFigures small = new SmallFigures(http, ticker, options.weed());
+            StartupProbe small = new StartupProbe(http, ticker, options.weed());
             // The first start is not measured, because it generates missing files and reads everything from disk.
             small.startToFirstFile(content);
             for (int i = 0; i < options.rounds(); i++) starts.add(small.startToFirstFile(content));
             long version = small.versionPeakBytes();
             LoadGenerator load = generator(options, ticker, directory.path());
             try (MeasuredServers servers = MeasuredServers.start(http, options.weed(), directory)) {
-                Thread.sleep(SETTLE);
+                Thread.sleep(SETTLE_TIME);
                 long volumeIdle = servers.volume().process().status().residentBytes();
                 long masterIdle = servers.master().process().status().residentBytes();
                 loadInRounds(http, servers, load, directory.path());
@@ -92,8 +92,8 @@ public final class Harness {
 
     /** Returns wrk if it is installed and selected, otherwise the built-in load generator. */
     static LoadGenerator generator(HarnessOptions options, Ticker ticker, Path directory) throws InterruptedException {
-        if (options.ownLoad()) return new OwnLoad(ticker);
-        return WrkLoad.find(directory).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new OwnLoad(ticker));
+        if (options.ownLoad()) return new BuiltInLoad(ticker);
+        return WrkLoad.find(directory).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
     }
 
     private String title(LoadGenerator load) {

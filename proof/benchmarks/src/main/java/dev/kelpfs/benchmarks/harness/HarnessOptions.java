@@ -22,7 +22,7 @@ record HarnessOptions(
     static final String USAGE = "usage: bench [-rounds=5] [-seconds=4] [-connections=64] [-load=wrk|own]"
             + " [-dir=<parent of data directories>]";
 
-    private static final Set<String> KNOWN = Set.of("weed", "rounds", "seconds", "connections", "load", "dir", "against");
+    private static final Set<String> KNOWN_FLAGS = Set.of("weed", "rounds", "seconds", "connections", "load", "dir", "against");
 
     HarnessOptions {
         if (rounds < 1 || rounds > 99) throw new IllegalArgumentException("-rounds must be between 1 and 99, got " + rounds);
@@ -38,28 +38,28 @@ record HarnessOptions(
      * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
      */
     static HarnessOptions parse(String... arguments) {
-        Map<String, String> given = new HashMap<>();
+        Map<String, String> flags = new HashMap<>();
         for (String argument : arguments) {
             String[] parts = argument.replaceFirst("^--?", "").split("=", 2);
-            if (!argument.startsWith("-") || parts.length < 2 || !KNOWN.contains(parts[0])) {
+            if (!argument.startsWith("-") || parts.length < 2 || !KNOWN_FLAGS.contains(parts[0])) {
                 throw new IllegalArgumentException("invalid argument \"" + argument + "\"\n" + USAGE);
             }
-            given.put(parts[0], parts[1]);
+            flags.put(parts[0], parts[1]);
         }
-        String load = given.getOrDefault("load", "wrk");
+        String load = flags.getOrDefault("load", "wrk");
         if (!Set.of("wrk", "own").contains(load)) throw new IllegalArgumentException("-load must be wrk or own, got " + load);
         return new HarnessOptions(
-                Path.of(given.getOrDefault("weed", "./weed")).toAbsolutePath().normalize(),
-                number(given, "rounds", 5),
-                number(given, "seconds", 4),
-                number(given, "connections", 64),
+                Path.of(flags.getOrDefault("weed", "./weed")).toAbsolutePath().normalize(),
+                number(flags, "rounds", 5),
+                number(flags, "seconds", 4),
+                number(flags, "connections", 64),
                 load.equals("own"),
-                Path.of(given.getOrDefault("dir", System.getProperty("java.io.tmpdir"))),
-                Optional.ofNullable(given.get("against")).map(text -> Path.of(text).toAbsolutePath().normalize()));
+                Path.of(flags.getOrDefault("dir", System.getProperty("java.io.tmpdir"))),
+                Optional.ofNullable(flags.get("against")).map(text -> Path.of(text).toAbsolutePath().normalize()));
     }
 
-    private static int number(Map<String, String> given, String name, int defaultValue) {
-        String text = given.get(name);
+    private static int number(Map<String, String> flags, String name, int defaultValue) {
+        String text = flags.get(name);
         if (text == null) return defaultValue;
         try {
             return Integer.parseInt(text);

@@ -44,10 +44,10 @@ final class HttpFiles implements AutoCloseable {
     /** Like {@link #assign(InetSocketAddress, int)}, but with extra query parameters, each with a leading ampersand. */
     Range assign(InetSocketAddress master, int count, String parameters) throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(master) + "/dir/assign?count=" + count + parameters);
-        HttpResponse<String> answer = http.send(
+        HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != 200) throw new IOException(uri + " returned " + answer.statusCode() + " " + answer.body());
-        JsonNode json = JSON.readTree(answer.body());
+        if (response.statusCode() != 200) throw new IOException(uri + " returned " + response.statusCode() + " " + response.body());
+        JsonNode json = JSON.readTree(response.body());
         return new Range(
                 FileId.parse(json.get("fid").asString()), json.get("count").asInt(), json.get("url").asString());
     }
@@ -74,9 +74,9 @@ final class HttpFiles implements AutoCloseable {
                 .header("Content-Type", type)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(content))
                 .build();
-        HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != 201) {
-            throw new IOException("upload of " + id + " to " + url + " returned " + answer.statusCode() + " " + answer.body());
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 201) {
+            throw new IOException("upload of " + id + " to " + url + " returned " + response.statusCode() + " " + response.body());
         }
     }
 
@@ -101,8 +101,8 @@ final class HttpFiles implements AutoCloseable {
     private void send(InetSocketAddress filer, String path, HttpRequest.Builder request, int expected)
             throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(filer) + path);
-        HttpResponse<String> answer = http.send(request.uri(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != expected) throw new IOException(uri + " returned " + answer.statusCode() + " " + answer.body());
+        HttpResponse<String> response = http.send(request.uri(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != expected) throw new IOException(uri + " returned " + response.statusCode() + " " + response.body());
     }
 
     static String hostPort(InetSocketAddress address) {

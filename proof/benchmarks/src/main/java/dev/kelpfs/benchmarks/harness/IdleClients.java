@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Clients that have each sent one request and keep their connection open. Not thread-safe. */
 final class IdleClients implements AutoCloseable {
-    private static final int MAX_ANSWER_BYTES = 64 << 10;
+    private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
     private final List<SocketChannel> open = new ArrayList<>();
 
@@ -44,14 +44,14 @@ final class IdleClients implements AutoCloseable {
     }
 
     private static void read(SocketChannel channel, int bodyBytes) throws IOException {
-        ByteBuffer in = ByteBuffer.allocate(MAX_ANSWER_BYTES);
+        ByteBuffer in = ByteBuffer.allocate(MAX_RESPONSE_BYTES);
         while (true) {
             if (channel.read(in) < 0) throw new EOFException("the server closed the connection");
-            String seen = new String(in.array(), 0, in.position(), StandardCharsets.ISO_8859_1);
-            int end = seen.indexOf("\r\n\r\n");
+            String received = new String(in.array(), 0, in.position(), StandardCharsets.ISO_8859_1);
+            int end = received.indexOf("\r\n\r\n");
             if (end < 0) continue;
-            if (!seen.startsWith("HTTP/1.1 200")) throw new IOException("expected 200, got: " + seen);
-            if (seen.length() >= end + 4 + bodyBytes) return;
+            if (!received.startsWith("HTTP/1.1 200")) throw new IOException("expected 200, got: " + received);
+            if (received.length() >= end + 4 + bodyBytes) return;
         }
     }
 

@@ -28,10 +28,10 @@ import java.util.regex.Pattern;
 public final class LargeHarness {
     private static final int FILE_BYTES = 64 << 20;
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
-    private static final int ROUNDS_TO_WARM_UP = 3;
-    private static final double MIN_OF_COPYING = 0.9;
-    private static final double MAX_OF_COPY = 1.5;
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
+    private static final int WARMUP_ROUNDS = 3;
+    private static final double MIN_DOWNLOAD_RATIO = 0.9;
+    private static final double MAX_UPLOAD_RATIO = 1.5;
     private static final double MIB = 1 << 20;
 
     private final Ticker ticker = Ticker.system();
@@ -59,8 +59,8 @@ public final class LargeHarness {
         LargeHarness harness;
         try {
             harness = new LargeHarness(RoundsOptions.parse("large", args));
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -80,36 +80,36 @@ public final class LargeHarness {
                             "-master.port=" + master.http(), "-volume.port=" + volume.http())));
                     ManagedProcess sender = plain(directory, plain, file, "sendfile");
                     ManagedProcess copier = plain(directory, plainCopy, file, "copy")) {
-                for (ManagedProcess peer : List.of(sender, copier)) peer.awaitLine(Pattern.compile("^plain server ready on"), START_LIMIT);
-                InetSocketAddress at = new InetSocketAddress(HOST, master.http());
-                server.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
-                    files.assign(at, 1);
+                for (ManagedProcess peer : List.of(sender, copier)) peer.awaitLine(Pattern.compile("^plain server ready on"), STARTUP_TIMEOUT);
+                InetSocketAddress masterAddress = new InetSocketAddress(HOST, master.http());
+                server.awaitUntil("a file id can be assigned", STARTUP_TIMEOUT, () -> {
+                    files.assign(masterAddress, 1);
                     return true;
                 });
                 ByteBuffer body = ByteBuffer.allocateDirect(FILE_BYTES).put(content).flip();
-                try (LargeTransfer own = new LargeTransfer(new InetSocketAddress(HOST, volume.http()));
+                try (LargeTransfer kelp = new LargeTransfer(new InetSocketAddress(HOST, volume.http()));
                         LargeTransfer sent = new LargeTransfer(new InetSocketAddress(HOST, plain.http()));
                         LargeTransfer copied = new LargeTransfer(new InetSocketAddress(HOST, plainCopy.http()))) {
                     int rounds = 4 * options.rounds();
-                    for (int round = -ROUNDS_TO_WARM_UP; round < rounds; round++) {
-                        FileId id = files.assign(at, 1).first();
-                        boolean counts = round >= 0;
-                        time(counts, upload, () -> own.put("/" + id, body));
+                    for (int round = -WARMUP_ROUNDS; round < rounds; round++) {
+                        FileId id = files.assign(masterAddress, 1).first();
+                        boolean isMeasured = round >= 0;
+                        time(isMeasured, upload, () -> kelp.put("/" + id, body));
                         Path target = directory.resolve("copy");
-                        time(counts, copy, () -> copy(file, target));
-                        time(counts, ours, () -> expect(own.get("/" + id)));
-                        time(counts, sendfile, () -> expect(sent.get("/")));
-                        time(counts, copying, () -> expect(copied.get("/")));
+                        time(isMeasured, copy, () -> copy(file, target));
+                        time(isMeasured, ours, () -> expect(kelp.get("/" + id)));
+                        time(isMeasured, sendfile, () -> expect(sent.get("/")));
+                        time(isMeasured, copying, () -> expect(copied.get("/")));
                     }
                 }
             }
         }
     }
 
-    private static ManagedProcess plain(TestDirectory directory, PortPair port, Path file, String how) {
-        return ManagedProcess.start(ProcessPlan.of(how, directory.path(), List.of(
+    private static ManagedProcess plain(TestDirectory directory, PortPair port, Path file, String mode) {
+        return ManagedProcess.start(ProcessPlan.of(mode, directory.path(), List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", System.getProperty("java.class.path"),
-                PlainFileServer.class.getName(), HOST, Integer.toString(port.http()), file.toString(), how)));
+                PlainFileServer.class.getName(), HOST, Integer.toString(port.http()), file.toString(), mode)));
     }
 
     private static void copy(Path file, Path target) throws Exception {
@@ -123,10 +123,10 @@ public final class LargeHarness {
         if (bytes != FILE_BYTES) throw new IOException("expected " + FILE_BYTES + " bytes, got " + bytes);
     }
 
-    private void time(boolean counts, List<Double> seconds, Work work) throws Exception {
+    private void time(boolean isMeasured, List<Double> seconds, Work work) throws Exception {
         long startNanos = ticker.nanos();
         work.run();
-        if (counts) seconds.add(ticker.since(startNanos).toNanos() / 1e9);
+        if (isMeasured) seconds.add(ticker.since(startNanos).toNanos() / 1e9);
     }
 
     private String render() {
@@ -136,17 +136,17 @@ public final class LargeHarness {
         double times = median(upload) / median(copy);
         rate(table, "GET, Netty with copying", copying, "", "", false);
         rate(table, "GET, Netty with sendfile", sendfile, "", "", false);
-        rate(table, "GET", ours, String.format(Locale.ROOT, "%.0f %%", 100 * share), "at least 90 %", share < MIN_OF_COPYING);
+        rate(table, "GET", ours, String.format(Locale.ROOT, "%.0f %%", 100 * share), "at least 90 %", share < MIN_DOWNLOAD_RATIO);
         rate(table, "GET vs. sendfile", ours, String.format(Locale.ROOT, "%.0f %%", 100 * ofSendfile), "", false);
         rate(table, "local copy plus MD5", copy, "", "", false);
-        rate(table, "PUT", upload, String.format(Locale.ROOT, "%.2f times as long", times), "at most 1.5", times > MAX_OF_COPY);
+        rate(table, "PUT", upload, String.format(Locale.ROOT, "%.2f times as long", times), "at most 1.5", times > MAX_UPLOAD_RATIO);
         return table.render();
     }
 
-    private static void rate(MarkdownTable table, String name, List<Double> seconds, String share, String asked, boolean missed) {
-        double most = seconds.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
-        double least = seconds.stream().mapToDouble(Double::doubleValue).min().orElseThrow();
-        table.row(name, mib(median(seconds)), mib(most), mib(least), share, asked, missed ? "MISSED" : "");
+    private static void rate(MarkdownTable table, String name, List<Double> seconds, String share, String goal, boolean missed) {
+        double slowest = seconds.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
+        double fastest = seconds.stream().mapToDouble(Double::doubleValue).min().orElseThrow();
+        table.row(name, mib(median(seconds)), mib(slowest), mib(fastest), share, goal, missed ? "MISSED" : "");
     }
 
     private static double median(List<Double> seconds) {

@@ -47,8 +47,8 @@ final class LargePrefix {
         InstantSource clock = InstantSource.system();
         EntryPath buckets = EntryPath.parse("/buckets");
         EntryPath directory = EntryPath.parse(buckets + "/" + BUCKET + "/" + PREFIX.substring(0, PREFIX.length() - 1));
-        try (EntryStore names = RocksDbStore.open(store);
-                Namespace namespace = Namespace.open(names, ChangeLog.open(names, clock, new Seed(1).random()), clock,
+        try (EntryStore metadata = RocksDbStore.open(store);
+                Namespace namespace = Namespace.open(metadata, ChangeLog.open(metadata, clock, new Seed(1).random()), clock,
                         new BucketPaths(buckets), () -> PathRules.NONE);
                 ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> parts = new ArrayList<>();

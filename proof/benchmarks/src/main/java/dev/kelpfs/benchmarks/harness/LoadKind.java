@@ -12,12 +12,12 @@ enum LoadKind {
     ASSIGN("dir/assign", 55, 55);
 
     final String title;
-    final int leastPercent;
-    final int aimPercent;
+    final int minPercent;
+    final int goalPercent;
 
-    LoadKind(String title, int leastPercent, int aimPercent) {
+    LoadKind(String title, int minPercent, int goalPercent) {
         this.title = title;
-        this.leastPercent = leastPercent;
-        this.aimPercent = aimPercent;
+        this.minPercent = minPercent;
+        this.goalPercent = goalPercent;
     }
 }

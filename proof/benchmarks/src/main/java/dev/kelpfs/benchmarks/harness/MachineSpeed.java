@@ -40,9 +40,9 @@ public final class MachineSpeed {
     /** Returns the result as one line of text. */
     public String render() {
         if (millis.isEmpty()) return "";
-        long least = millis.stream().mapToLong(Long::longValue).min().getAsLong();
-        long most = millis.stream().mapToLong(Long::longValue).max().getAsLong();
+        long min = millis.stream().mapToLong(Long::longValue).min().getAsLong();
+        long max = millis.stream().mapToLong(Long::longValue).max().getAsLong();
         return String.format(Locale.ROOT, "Machine speed during the run: %d million steps took %.0f ms (min %d, max %d).%n",
-                STEPS / 1_000_000, Medians.of(millis, Long::doubleValue), least, most);
+                STEPS / 1_000_000, Medians.of(millis, Long::doubleValue), min, max);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.OwnLoad;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.SteadyReads;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.storage.ManyFiles;
@@ -30,13 +30,13 @@ public final class ManyFilesHarness {
     private static final int TARGETS = 200_000;
     private static final int COMPARED_FILES = 2_000;
     private static final int CONNECTIONS = 64;
-    private static final int WARMING_TURNS = 4;
+    private static final int WARMUP_PASSES = 4;
     private static final int STEADY_PER_SECOND = 500;
-    private static final Duration LOAD = Duration.ofSeconds(5);
-    private static final Duration STEADY = Duration.ofSeconds(20);
+    private static final Duration LOAD_DURATION = Duration.ofSeconds(5);
+    private static final Duration STEADY_DURATION = Duration.ofSeconds(20);
     /** Base timeout for a start or stop, extended by one second per {@link #MIN_FILES_PER_SECOND} files. */
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final int FILES_PER_SECOND_AT_LEAST = 100_000;
+    private static final Duration BASE_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MIN_FILES_PER_SECOND = 100_000;
 
     private final ManyFilesOptions options;
     private final Ticker ticker;
@@ -56,8 +56,8 @@ public final class ManyFilesHarness {
         ManyFilesOptions options;
         try {
             options = ManyFilesOptions.parse(args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -82,19 +82,19 @@ public final class ManyFilesHarness {
     }
 
     /** Measures a server with the given number of files and returns its resident memory. */
-    private long measure(long wanted, long fewer, long residentWithFewer) throws IOException, InterruptedException {
+    private long measure(long fileCount, long baselineFiles, long baselineResident) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(options.directory(), "kelp-bench-files-");
         try {
             Path data = Files.createDirectory(directory.resolve("data"));
-            ManyFiles files = new ManyFiles(data, wanted);
+            ManyFiles files = new ManyFiles(data, fileCount);
             store(files);
             step("starting a server with a cold page cache");
             PageCache.drop(data, "");
             long start = ticker.nanos();
             try (ManyFilesServer server = new ManyFilesServer(
-                    options.weed(), directory, data, LIMIT.plusSeconds(files.files() / FILES_PER_SECOND_AT_LEAST), ticker)) {
+                    options.weed(), directory, data, BASE_TIMEOUT.plusSeconds(files.files() / MIN_FILES_PER_SECOND), ticker)) {
                 try {
-                    return measure(server, start, files, directory, fewer, residentWithFewer);
+                    return measure(server, start, files, directory, baselineFiles, baselineResident);
                 } catch (IOException | RuntimeException failed) {
                     System.out.println("last volume server log lines:\n" + server.logTail());
                     throw failed;
@@ -126,13 +126,13 @@ public final class ManyFilesHarness {
     }
 
     private long measure(
-            ManyFilesServer server, long startNanos, ManyFiles files, Path directory, long fewer, long residentWithFewer)
+            ManyFilesServer server, long startNanos, ManyFiles files, Path directory, long baselineFiles, long baselineResident)
             throws IOException, InterruptedException {
         List<String> oneOfEach = new ArrayList<>();
         for (int i = 0; i < ManyFiles.VOLUMES; i++) oneOfEach.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
         server.awaitReads(startNanos, oneOfEach);
         row("start, cold page cache", "%.1f s", seconds(ticker.since(startNanos)));
-        row("  CPU time of cold start", "%.1f s", seconds(server.processorTime()));
+        row("  CPU time of cold start", "%.1f s", seconds(server.cpuTime()));
 
         Path targets = directory.resolve("targets");
         Set<String> chosen = new LinkedHashSet<>();
@@ -143,30 +143,30 @@ public final class ManyFilesHarness {
         }
         Files.write(targets, chosen);
         Workload reads = Workload.get(server.address(), targets);
-        OwnLoad load = new OwnLoad(ticker);
+        BuiltInLoad load = new BuiltInLoad(ticker);
 
         long resident = server.residentBytes();
         row("resident memory", "%,.0f MB", resident / 1e6);
-        if (fewer > 0) row("  per additional file", "%.1f bytes", (double) (resident - residentWithFewer) / (files.files() - fewer));
+        if (baselineFiles > 0) row("  per additional file", "%.1f bytes", (double) (resident - baselineResident) / (files.files() - baselineFiles));
 
         step("reading at full speed");
-        for (int i = 0; i < WARMING_TURNS; i++) load.run(reads, CONNECTIONS, LOAD);
+        for (int i = 0; i < WARMUP_PASSES; i++) load.run(reads, CONNECTIONS, LOAD_DURATION);
         PageCache.drop(files.directory(), ".dat");
         rate("reads from disk", load.run(
-                new Workload(server.address(), "GET", targets, Workload.Order.SEQUENTIAL, List.of(), new byte[0]), CONNECTIONS, LOAD));
-        load.run(reads, CONNECTIONS, LOAD);
-        Duration before = server.processorTime();
-        LoadResult warm = load.run(reads, CONNECTIONS, LOAD);
+                new Workload(server.address(), "GET", targets, Workload.Order.SEQUENTIAL, List.of(), new byte[0]), CONNECTIONS, LOAD_DURATION));
+        load.run(reads, CONNECTIONS, LOAD_DURATION);
+        Duration before = server.cpuTime();
+        LoadResult warm = load.run(reads, CONNECTIONS, LOAD_DURATION);
         rate("reads from the page cache", warm);
-        row("  CPU time per read", "%.0f µs", seconds(server.processorTime().minus(before)) * 1e6 / warm.requests());
+        row("  CPU time per read", "%.0f µs", seconds(server.cpuTime().minus(before)) * 1e6 / warm.requests());
         step("reading at a steady rate");
-        steady("max read latency", reads, () -> ticker.sleep(STEADY));
+        steady("max read latency", reads, () -> ticker.sleep(STEADY_DURATION));
 
         step("vacuuming a volume with one third deleted, under read load");
         ManyFilesServer.VacuumTimes[] vacuum = new ManyFilesServer.VacuumTimes[1];
-        before = server.processorTime();
+        before = server.cpuTime();
         steady("max read latency during vacuum", reads, () -> vacuum[0] = server.vacuum(1));
-        row("CPU time of vacuum and reads", "%.1f s", seconds(server.processorTime().minus(before)));
+        row("CPU time of vacuum and reads", "%.1f s", seconds(server.cpuTime().minus(before)));
         row("vacuum", "%.1f s", seconds(vacuum[0].compaction()));
         row("  vacuum commit", "%.2f s", seconds(vacuum[0].commit()));
         compare(server, files, random);
@@ -174,12 +174,12 @@ public final class ManyFilesHarness {
         step("killing and restarting the server");
         server.kill();
         row("start after kill -9", "%.1f s", seconds(server.start(oneOfEach)));
-        row("  CPU time of start after kill -9", "%.1f s", seconds(server.processorTime()));
+        row("  CPU time of start after kill -9", "%.1f s", seconds(server.cpuTime()));
         compare(server, files, random);
         step("stopping and restarting the server");
         row("stop", "%.1f s", seconds(server.stop()));
         row("start after clean shutdown", "%.1f s", seconds(server.start(oneOfEach)));
-        row("longest JVM safepoint pause", "%.1f ms", server.longestStop().toNanos() / 1e6);
+        row("longest JVM safepoint pause", "%.1f ms", server.longestPause().toNanos() / 1e6);
         return resident;
     }
 
@@ -194,9 +194,9 @@ public final class ManyFilesHarness {
         SteadyReads.Result result = client.stop();
         if (result.failures() > 0) throw new IOException(result.failures() + " of " + result.reads() + " reads failed");
         rows.computeIfAbsent(name, _ -> new ArrayList<>())
-                .add(text("%.1f ms (p99: %.2f)", result.longestNanos() / 1e6, result.p99Nanos() / 1e6));
+                .add(text("%.1f ms (p99: %.2f)", result.maxNanos() / 1e6, result.p99Nanos() / 1e6));
         System.out.printf(Locale.ROOT, "  %s: %.1f ms; max client-side scheduling delay %.1f ms%n", name,
-                result.longestNanos() / 1e6, result.ownNanos() / 1e6);
+                result.maxNanos() / 1e6, result.clientDelayNanos() / 1e6);
     }
 
     private void rate(String name, LoadResult result) throws IOException {

@@ -31,13 +31,13 @@ record ManyFilesOptions(Path weed, long files, Path directory, Optional<Path> ke
             else if (argument.startsWith("-dir=")) directory = Path.of(argument.substring("-dir=".length()));
             else if (argument.startsWith("-keep=")) kept = Optional.of(Path.of(argument.substring("-keep=".length())));
             else if (argument.startsWith("-weed=")) weed = Path.of(argument.substring("-weed=".length()));
-            else throw unreadable(argument);
+            else throw invalidArgument(argument);
         }
-        if (files < MIN_FILES || files > MAX_FILES) throw unreadable("-files=" + files);
+        if (files < MIN_FILES || files > MAX_FILES) throw invalidArgument("-files=" + files);
         return new ManyFilesOptions(weed.toAbsolutePath().normalize(), files, directory, kept);
     }
 
-    private static IllegalArgumentException unreadable(String argument) {
+    private static IllegalArgumentException invalidArgument(String argument) {
         return new IllegalArgumentException("invalid argument \"" + argument + "\"\nusage: bench files [-files=" + MIN_FILES + " to " + MAX_FILES + ", default " + DEFAULT_FILES + "] [-dir=<parent of data directories>] [-keep=<directory for the next run>]");
     }
 }

@@ -29,19 +29,19 @@ import java.util.regex.Pattern;
 /** A master, and a volume server that is repeatedly restarted on the same files. Not thread-safe. */
 final class ManyFilesServer implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
-    private static final Duration PROBE_PAUSE = Duration.ofMillis(5);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(5);
     /** Matches the JVM log line for a safepoint pause. */
-    private static final Pattern STOP = Pattern.compile("Safepoint \"(\\w+)\".* Total: +(\\d+) ns");
+    private static final Pattern SAFEPOINT = Pattern.compile("Safepoint \"(\\w+)\".* Total: +(\\d+) ns");
 
     private final Path weed;
     private final Path directory;
     private final Path data;
-    private final Duration limit;
+    private final Duration timeout;
     private final Ticker ticker;
     private final PortPair masterPorts = PortPair.reserve();
     private final PortPair ports = PortPair.reserve();
-    private final List<Path> stops = new ArrayList<>();
+    private final List<Path> safepointLogs = new ArrayList<>();
     private final ManagedProcess master;
     private ManagedProcess volume;
 
@@ -51,11 +51,11 @@ final class ManyFilesServer implements AutoCloseable {
      * @param directory holds logs and the master's files
      * @param timeout timeout for each start and stop
      */
-    ManyFilesServer(Path weed, Path directory, Path data, Duration limit, Ticker ticker) {
+    ManyFilesServer(Path weed, Path directory, Path data, Duration timeout, Ticker ticker) {
         this.weed = weed;
         this.directory = directory;
         this.data = data;
-        this.limit = limit;
+        this.timeout = timeout;
         this.ticker = ticker;
         this.master = ManagedProcess.start(ProcessPlan.of("master", directory, List.of(weed.toString(), "master", "-ip=" + HOST,
                 "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"),
@@ -65,8 +65,8 @@ final class ManyFilesServer implements AutoCloseable {
     }
 
     private ManagedProcess launch() {
-        Path log = directory.resolve("stops-" + stops.size() + ".log");
-        stops.add(log);
+        Path log = directory.resolve("stops-" + safepointLogs.size() + ".log");
+        safepointLogs.add(log);
         return ManagedProcess.start(ProcessPlan.of("volume", directory, List.of(weed.toString(), "volume", "-ip=" + HOST,
                         "-port=" + ports.http(), "-dir=" + data, "-max=100", "-mserver=" + HOST + ":" + masterPorts.http()))
                 .withEnvironment("KELP_JAVA_OPTS", "-Xlog:safepoint:file=" + log));
@@ -97,8 +97,8 @@ final class ManyFilesServer implements AutoCloseable {
         for (String target : targets) {
             while (!canRead(target)) {
                 if (!volume.isAlive()) throw new IOException("the volume server has exited; see " + volume.plan().log());
-                if (ticker.since(start).compareTo(limit) > 0) throw new IOException(target + " is still unreadable after " + limit);
-                ticker.sleep(PROBE_PAUSE);
+                if (ticker.since(start).compareTo(timeout) > 0) throw new IOException(target + " is still unreadable after " + timeout);
+                ticker.sleep(PROBE_INTERVAL);
             }
         }
     }
@@ -119,8 +119,8 @@ final class ManyFilesServer implements AutoCloseable {
     byte[] read(String target) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create("http://" + HOST + ":" + ports.http() + target).toURL().openConnection();
-        connection.setConnectTimeout((int) PROBE_LIMIT.toMillis());
-        connection.setReadTimeout((int) PROBE_LIMIT.toMillis());
+        connection.setConnectTimeout((int) PROBE_TIMEOUT.toMillis());
+        connection.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
         try (var body = connection.getInputStream()) {
             return body.readAllBytes();
         }
@@ -143,7 +143,7 @@ final class ManyFilesServer implements AutoCloseable {
      */
     Duration stop() throws InterruptedException {
         long start = ticker.nanos();
-        volume.stop(limit);
+        volume.stop(timeout);
         return ticker.since(start);
     }
 
@@ -151,16 +151,16 @@ final class ManyFilesServer implements AutoCloseable {
         return volume.status().residentBytes();
     }
 
-    Duration processorTime() throws IOException {
-        return volume.status().processorTime();
+    Duration cpuTime() throws IOException {
+        return volume.status().cpuTime();
     }
 
     /** Returns the volume server's longest JVM safepoint pause across all starts so far. */
-    Duration longestStop() throws IOException {
+    Duration longestPause() throws IOException {
         long longest = 0;
-        for (Path log : stops) {
+        for (Path log : safepointLogs) {
             for (String line : Files.readAllLines(log)) {
-                Matcher stop = STOP.matcher(line);
+                Matcher stop = SAFEPOINT.matcher(line);
                 if (stop.find()) longest = Math.max(longest, Long.parseLong(stop.group(2)));
             }
         }

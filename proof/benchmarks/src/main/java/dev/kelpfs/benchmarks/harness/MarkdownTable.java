@@ -12,8 +12,8 @@ public final class MarkdownTable {
      *
      * @param headers one header per column
      */
-    public MarkdownTable(String... heads) {
-        rows.add(List.of(heads));
+    public MarkdownTable(String... headers) {
+        rows.add(List.of(headers));
     }
 
     /** Adds a row with one cell per column. */
@@ -33,9 +33,9 @@ public final class MarkdownTable {
         for (int r = 0; r < rows.size(); r++) {
             for (int c = 0; c < columns; c++) {
                 String cell = rows.get(r).get(c);
-                String blanks = " ".repeat(widths[c] - cell.length());
+                String padding = " ".repeat(widths[c] - cell.length());
                 // The first column is left-aligned, the others right-aligned.
-                text.append("| ").append(c == 0 ? cell + blanks : blanks + cell).append(' ');
+                text.append("| ").append(c == 0 ? cell + padding : padding + cell).append(' ');
             }
             text.append("|\n");
             if (r == 0) {

@@ -15,27 +15,27 @@ import java.util.regex.Pattern;
  * Runs {@code weed mount} in a benchmark directory. The directory can be deleted afterwards, however the process exits.
  */
 final class MeasuredMount implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ManagedProcess process;
     private final Path path;
-    private final StandstillGuard guard;
+    private final Watchdog guard;
 
-    private MeasuredMount(ManagedProcess process, Path path, StandstillGuard guard) {
+    private MeasuredMount(ManagedProcess process, Path path, Watchdog guard) {
         this.process = process;
         this.path = path;
         this.guard = guard;
     }
 
-    static MeasuredMount start(Path weed, OneProcess server, Path path, StandstillGuard guard) throws InterruptedException {
+    static MeasuredMount start(Path weed, AllInOneServer server, Path path, Watchdog guard) throws InterruptedException {
         Path parent = requireNonNull(path.getParent());
         ManagedProcess process = ManagedProcess.start(ProcessPlan.of(path.getFileName().toString(), parent, List.of(
                 weed.toString(), "mount", "-filer=" + HttpFiles.hostPort(server.filer()), "-dir=" + path, "-dirAutoCreate")));
         MeasuredMount mount = new MeasuredMount(process, path, guard);
         boolean isMounted = false;
         try {
-            process.awaitLine(Pattern.compile("is mounted at"), LIMIT);
-            guard.require(process, mount::close);
+            process.awaitLine(Pattern.compile("is mounted at"), TIMEOUT);
+            guard.watch(process, mount::close);
             isMounted = true;
             return mount;
         } finally {
@@ -53,8 +53,8 @@ final class MeasuredMount implements AutoCloseable {
 
     /** Stops the mount gracefully, as an operator would. */
     void stop() throws InterruptedException {
-        guard.release(process);
-        int code = process.stop(LIMIT);
+        guard.unwatch(process);
+        int code = process.stop(TIMEOUT);
         if (code != 0) throw new IllegalStateException("the mount exited with code " + code);
     }
 
@@ -64,15 +64,15 @@ final class MeasuredMount implements AutoCloseable {
      */
     @Override
     public void close() {
-        guard.release(process);
+        guard.unwatch(process);
         process.close();
         try {
             Process unmounting = new ProcessBuilder("sh", "-c", "umount -l \"$0\" || fusermount3 -uz \"$0\"", path.toString())
                     .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-            if (!unmounting.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) unmounting.destroyForcibly();
+            if (!unmounting.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) unmounting.destroyForcibly();
         } catch (IOException notStarted) {
             System.err.println(path + " may still be mounted: " + notStarted.getMessage());
-        } catch (InterruptedException ending) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class MeasuredServers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern CEILING_READY = Pattern.compile("^ceiling ready on");
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -88,7 +88,7 @@ final class MeasuredServers implements AutoCloseable {
                 "-XX:+UseParallelGC", "-Xmx256m", "-cp", System.getProperty("java.class.path"),
                 CeilingServer.class.getName(), HOST, Integer.toString(address.getPort())));
         ManagedProcess process = run(ProcessPlan.of("ceiling", directory.path(), command));
-        process.awaitLine(CEILING_READY, START_LIMIT);
+        process.awaitLine(CEILING_READY, STARTUP_TIMEOUT);
         return new Process(process, address);
     }
 
@@ -96,7 +96,7 @@ final class MeasuredServers implements AutoCloseable {
         InetSocketAddress address = reserve();
         ManagedProcess process = run(weed("master").withArguments(
                 "master", "-ip=" + HOST, "-port=" + address.getPort(), "-mdir=" + directory.resolve("mdir")));
-        process.awaitUntil("the master is listening", START_LIMIT, () -> canConnect(address));
+        process.awaitUntil("the master is listening", STARTUP_TIMEOUT, () -> canConnect(address));
         return new Process(process, address);
     }
 
@@ -105,7 +105,7 @@ final class MeasuredServers implements AutoCloseable {
         ManagedProcess process = run(weed("volume").withArguments(
                 "volume", "-ip=" + HOST, "-port=" + address.getPort(), "-dir=" + directory.resolve("data"), "-max=30",
                 "-mserver=" + HttpFiles.hostPort(master.address())));
-        process.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
+        process.awaitUntil("a file id can be assigned", STARTUP_TIMEOUT, () -> {
             http.assign(master.address(), 1);
             return true;
         });

@@ -15,22 +15,22 @@ import java.util.SplittableRandom;
 public final class MountHarness {
     private static final String HOST = "127.0.0.1";
     private static final int SMALL_FILES = 20_000;
-    private static final int IN_DIRECTORY = 100;
+    private static final int FILES_PER_DIRECTORY = 100;
     private static final int SMALL_BYTES = 1024;
-    private static final double SMALL_AT_MOST = 1.5;
+    private static final double MAX_SMALL_RATIO = 1.5;
 
     private final MountOptions options;
     private final int rounds;
     private final TestDirectory directory;
-    private final StandstillGuard guard;
+    private final Watchdog guard;
     private final ComparedTimes times;
 
-    private MountHarness(MountOptions options, TestDirectory directory, StandstillGuard guard) {
+    private MountHarness(MountOptions options, TestDirectory directory, Watchdog guard) {
         this.options = options;
         this.rounds = options.common().rounds();
         this.directory = directory;
         this.guard = guard;
-        this.times = new ComparedTimes(guard::goesOn);
+        this.times = new ComparedTimes(guard::recordProgress);
     }
 
     /**
@@ -42,8 +42,8 @@ public final class MountHarness {
         MountOptions options;
         try {
             options = MountOptions.parse(args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -51,7 +51,7 @@ public final class MountHarness {
             System.out.println("skipped: /dev/fuse is missing or not accessible to this user");
             return;
         }
-        try (TestDirectory directory = TestDirectory.create("bench-mount"); StandstillGuard guard = new StandstillGuard()) {
+        try (TestDirectory directory = TestDirectory.create("bench-mount"); Watchdog guard = new Watchdog()) {
             System.out.println("\n" + new MountHarness(options, directory, guard).measure());
         }
     }
@@ -62,19 +62,19 @@ public final class MountHarness {
         Path users = Files.writeString(directory.resolve("users.json"),
                 "[{\"Username\": \"bench\", \"PublicKeys\": [\"" + key + "\"], \"HomeDir\": \"/sftp\", \"Uid\": 0, \"Gid\": 0}]");
         try (PortPair webdav = PortPair.reserve(); PortPair sftp = PortPair.reserve(); HttpFiles http = new HttpFiles();
-                OneProcess server = OneProcess.start(http, options.common().weed(), directory, "-webdav", "-webdav.port=" + webdav.http(),
+                AllInOneServer server = AllInOneServer.start(http, options.common().weed(), directory, "-webdav", "-webdav.port=" + webdav.http(),
                         "-sftp", "-sftp.port=" + sftp.http(), "-sftp.userStoreFile=" + users)) {
-            guard.require(server.process(), server::close);
+            guard.watch(server.process(), server::close);
             try {
                 measure(http, server, new InetSocketAddress(HOST, webdav.http()), sftp.http());
             } finally {
-                guard.release(server.process());
+                guard.unwatch(server.process());
             }
         }
         return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by servers, mounts and applications, " + rounds + " rounds\n\n" + times.render();
     }
 
-    private void measure(HttpFiles http, OneProcess server, InetSocketAddress webdav, int sftpPort)
+    private void measure(HttpFiles http, AllInOneServer server, InetSocketAddress webdav, int sftpPort)
             throws IOException, InterruptedException {
         try (MeasuredMount writer = mount(server, "writer"); MeasuredMount reader = mount(server, "reader")) {
             if (measures(MountOptions.TREE)) new MountedTree(times, directory.path()).measure(http, server.filer(), rounds);
@@ -89,9 +89,9 @@ public final class MountHarness {
             reader.stop();
         }
         if (measures(MountOptions.NAMES)) {
-            MountedNames.make(server.filer(), options.names(), guard::goesOn);
+            MountedEntries.create(server.filer(), options.names(), guard::recordProgress);
             try (MeasuredMount fresh = mount(server, "fresh")) {
-                MountedNames.measure(fresh, options.names(), times);
+                MountedEntries.measure(fresh, options.names(), times);
                 fresh.stop();
             }
         }
@@ -101,17 +101,17 @@ public final class MountHarness {
         return options.parts().contains(part);
     }
 
-    private MeasuredMount mount(OneProcess server, String name) throws InterruptedException {
+    private MeasuredMount mount(AllInOneServer server, String name) throws InterruptedException {
         return MeasuredMount.start(options.common().weed(), server, directory.resolve(name), guard);
     }
 
-    private void smallFiles(HttpFiles http, OneProcess server) throws IOException, InterruptedException {
+    private void smallFiles(HttpFiles http, AllInOneServer server) throws IOException, InterruptedException {
         Path local = directory.resolve("local");
         byte[] content = new byte[SMALL_BYTES];
         new SplittableRandom(1).nextBytes(content);
         for (int i = 0; i < SMALL_FILES; i++) {
-            Path file = local.resolve("d" + i / IN_DIRECTORY + "/f" + i);
-            if (i % IN_DIRECTORY == 0) Files.createDirectories(file.getParent());
+            Path file = local.resolve("d" + i / FILES_PER_DIRECTORY + "/f" + i);
+            if (i % FILES_PER_DIRECTORY == 0) Files.createDirectories(file.getParent());
             Files.write(file, content);
         }
         times.run(directory.path(), "tar cf small.tar local");
@@ -121,12 +121,12 @@ public final class MountHarness {
             System.out.println("small files: round " + (round + 1) + " of " + rounds);
             String put = "/put-" + round + "/d";
             puts.add(times.time(() -> {
-                for (int i = 0; i < SMALL_FILES; i++) http.put(server.filer(), put + i / IN_DIRECTORY + "/f" + i, content);
+                for (int i = 0; i < SMALL_FILES; i++) http.put(server.filer(), put + i / FILES_PER_DIRECTORY + "/f" + i, content);
             }));
             String tree = "writer/unpacked-" + round;
             unpacked.add(times.run(directory.path(), "mkdir " + tree + " && tar xf small.tar -C " + tree));
         }
-        times.usual("20,000 files of 1 KiB by PUT over one connection", puts);
-        times.compared("extracted by tar on the mount", unpacked, puts, SMALL_AT_MOST);
+        times.baseline("20,000 files of 1 KiB by PUT over one connection", puts);
+        times.compared("extracted by tar on the mount", unpacked, puts, MAX_SMALL_RATIO);
     }
 }

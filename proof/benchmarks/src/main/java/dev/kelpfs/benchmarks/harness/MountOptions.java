@@ -34,16 +34,16 @@ record MountOptions(RoundsOptions common, Set<String> parts, int mebibytes, int 
         List<String> common = new ArrayList<>();
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
-            Set<String> some = new TreeSet<>(List.of(value.split(",")));
-            if (argument.startsWith("-only=") && ALL.containsAll(some)) parts = some;
+            Set<String> selected = new TreeSet<>(List.of(value.split(",")));
+            if (argument.startsWith("-only=") && ALL.containsAll(selected)) parts = selected;
             else if (argument.matches("-mib=[1-9][0-9]{1,4}") && Integer.parseInt(value) % STEP == 0) mebibytes = Integer.parseInt(value);
             else if (argument.matches("-names=[1-9][0-9]{3,7}")) names = Integer.parseInt(value);
             else common.add(argument);
         }
         try {
             return new MountOptions(RoundsOptions.parse("mount", common.toArray(String[]::new)), parts, mebibytes, names);
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(String.valueOf(wrong.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
         }
     }
 }

@@ -15,12 +15,12 @@ import java.util.List;
 /** Compares uncached reads through a remote mount with direct reads from the mounted bucket. */
 final class MountedBucketReads {
     private static final int BYTES = 100 << 20;
-    private static final Duration SHELL_LIMIT = Duration.ofMinutes(1);
+    private static final Duration SHELL_TIMEOUT = Duration.ofMinutes(1);
 
     private final Path weed;
     private final TestDirectory directory;
-    private final S3Servers near;
-    private final S3Servers far;
+    private final S3Servers local;
+    private final S3Servers remote;
     private final Ticker ticker;
     private final ByteBuffer content = ByteBuffer.allocateDirect(BYTES);
 
@@ -29,11 +29,11 @@ final class MountedBucketReads {
      *
      * @param local the cluster that mounts a bucket of the remote one
      */
-    MountedBucketReads(Path weed, TestDirectory directory, S3Servers near, S3Servers far, Ticker ticker) {
+    MountedBucketReads(Path weed, TestDirectory directory, S3Servers local, S3Servers remote, Ticker ticker) {
         this.weed = weed;
         this.directory = directory;
-        this.near = near;
-        this.far = far;
+        this.local = local;
+        this.remote = remote;
         this.ticker = ticker;
     }
 
@@ -47,16 +47,16 @@ final class MountedBucketReads {
      */
     Times measure(int round) throws IOException, InterruptedException {
         String file = "/file" + round;
-        try (LargeTransfer bucket = new LargeTransfer(far.filer())) {
+        try (LargeTransfer bucket = new LargeTransfer(remote.filer())) {
             bucket.put("/buckets/cloud" + file, content);
         }
         shell(round == 0
-                ? "remote.configure -name=c1 -s3.endpoint=http://" + HttpFiles.hostPort(far.gateway()) + " -s3.access_key="
+                ? "remote.configure -name=c1 -s3.endpoint=http://" + HttpFiles.hostPort(remote.gateway()) + " -s3.access_key="
                         + S3Servers.ACCESS_KEY + " -s3.secret_key=" + S3Servers.SECRET_KEY + "; remote.mount -dir=/near -remote=c1/cloud"
                 : "remote.meta.sync -dir=/near");
-        PresignedUrls urls = new PresignedUrls(far.gateway(), S3Servers.ACCESS_KEY, S3Servers.SECRET_KEY, Instant.now());
-        double plain = seconds(far.gateway(), urls.target("GET", "/cloud" + file));
-        return new Times(plain, seconds(near.filer(), "/near" + file));
+        PresignedUrls urls = new PresignedUrls(remote.gateway(), S3Servers.ACCESS_KEY, S3Servers.SECRET_KEY, Instant.now());
+        double plain = seconds(remote.gateway(), urls.target("GET", "/cloud" + file));
+        return new Times(plain, seconds(local.filer(), "/near" + file));
     }
 
     private double seconds(InetSocketAddress server, String path) throws IOException {
@@ -69,9 +69,9 @@ final class MountedBucketReads {
     }
 
     private void shell(String commands) throws IOException, InterruptedException {
-        String line = "echo '" + commands + "' | '" + weed + "' shell -master=" + HttpFiles.hostPort(near.master());
+        String line = "echo '" + commands + "' | '" + weed + "' shell -master=" + HttpFiles.hostPort(local.master());
         try (ManagedProcess shell = ManagedProcess.start(ProcessPlan.of("shell", directory.path(), List.of("sh", "-c", line)))) {
-            int code = shell.awaitExit(SHELL_LIMIT);
+            int code = shell.awaitExit(SHELL_TIMEOUT);
             if (code != 0) throw new IOException("weed shell exited with code " + code + " after " + commands);
         }
     }

@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 final class MountedLargeFile {
     private static final int PIECE_BYTES = 64 << 20;
     private static final int BUFFER_BYTES = 1 << 20;
-    private static final double AT_MOST = 1 / 0.8;
+    private static final double MAX_RATIO = 1 / 0.8;
 
     private final ComparedTimes times;
     private final Path directory;
@@ -44,8 +44,8 @@ final class MountedLargeFile {
      * @param sftp a shell command that executes SFTP commands from standard input
      */
     void measure(InetSocketAddress filer, InetSocketAddress webdav, String sftp, int rounds) throws IOException, InterruptedException {
-        Doors up = new Doors();
-        Doors down = new Doors();
+        ProtocolTimes up = new ProtocolTimes();
+        ProtocolTimes down = new ProtocolTimes();
         write(directory.resolve("large"));
         for (int round = 0; round < rounds; round++) {
             System.out.println("large file: round " + (round + 1) + " of " + rounds);
@@ -90,17 +90,17 @@ final class MountedLargeFile {
     }
 
     /** Transfer times in one direction, in seconds, by protocol. */
-    private final class Doors {
+    private final class ProtocolTimes {
         final List<Double> http = new ArrayList<>();
         final List<Double> mount = new ArrayList<>();
         final List<Double> webdav = new ArrayList<>();
         final List<Double> sftp = new ArrayList<>();
 
-        void report(String name, String done) {
-            times.usual(name, http);
-            times.compared(done + "on the mount", mount, http, AT_MOST);
-            times.compared(done + "over WebDAV", webdav, http, AT_MOST);
-            times.compared(done + "over SFTP", sftp, http, AT_MOST);
+        void report(String name, String verb) {
+            times.baseline(name, http);
+            times.compared(verb + "on the mount", mount, http, MAX_RATIO);
+            times.compared(verb + "over WebDAV", webdav, http, MAX_RATIO);
+            times.compared(verb + "over SFTP", sftp, http, MAX_RATIO);
         }
     }
 }

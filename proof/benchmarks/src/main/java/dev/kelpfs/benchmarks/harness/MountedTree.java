@@ -15,10 +15,10 @@ import java.util.concurrent.Future;
 /** Runs {@code git status} and {@code du} on a tree of 50,000 files, on a mount and on the local disk. */
 final class MountedTree {
     private static final int FILES = 50_000;
-    private static final int IN_DIRECTORY = 100;
+    private static final int FILES_PER_DIRECTORY = 100;
     private static final int FILE_BYTES = 1024;
     private static final int CONNECTIONS = 16;
-    private static final double AT_MOST = 3;
+    private static final double MAX_RATIO = 3;
     /**
      * Compares only sizes and timestamps, because inodes differ from those of the tree from which the index was built.
      */
@@ -47,7 +47,7 @@ final class MountedTree {
         times.run(directory, "du -s writer/tree");
         for (int i = 0; i < FILES; i++) {
             Path local = directory.resolve("tree/" + name(i));
-            if (i % IN_DIRECTORY == 0) Files.createDirectories(local.getParent());
+            if (i % FILES_PER_DIRECTORY == 0) Files.createDirectories(local.getParent());
             Files.write(local, content);
             Files.setLastModifiedTime(local, Files.getLastModifiedTime(directory.resolve("writer/tree/" + name(i))));
         }
@@ -59,14 +59,14 @@ final class MountedTree {
         for (int round = 0; round < rounds; round++) {
             for (int i = 0; i < lines.size(); i++) seconds.get(i).add(times.run(directory, lines.get(i)));
         }
-        times.usual("git status of 50,000 files on the local disk", seconds.get(0));
-        times.compared("on the mount, warm cache", seconds.get(1), seconds.get(0), AT_MOST);
-        times.usual("du of 50,000 files on the local disk", seconds.get(2));
-        times.compared("on the mount, warm cache", seconds.get(3), seconds.get(2), AT_MOST);
+        times.baseline("git status of 50,000 files on the local disk", seconds.get(0));
+        times.compared("on the mount, warm cache", seconds.get(1), seconds.get(0), MAX_RATIO);
+        times.baseline("du of 50,000 files on the local disk", seconds.get(2));
+        times.compared("on the mount, warm cache", seconds.get(3), seconds.get(2), MAX_RATIO);
     }
 
     private static String name(int number) {
-        return "d" + number / IN_DIRECTORY + "/f" + number;
+        return "d" + number / FILES_PER_DIRECTORY + "/f" + number;
     }
 
     private static void store(HttpFiles http, InetSocketAddress filer, byte[] content) throws IOException, InterruptedException {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Runs nginx with a typical configuration for small files: plain files in a directory, uploaded by WebDAV PUT. */
 final class Nginx implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_LIMIT = Duration.ofSeconds(30);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
     private final PortPair ports = PortPair.reserve();
     private final ManagedProcess process;
@@ -29,20 +29,20 @@ final class Nginx implements AutoCloseable {
      *
      * @param executable the path returned by {@link #find()}
      */
-    Nginx(Path program, TestDirectory directory) throws IOException, InterruptedException {
+    Nginx(Path executable, TestDirectory directory) throws IOException, InterruptedException {
         files = Files.createDirectories(directory.resolve("nginx-files"));
         Path scratch = Files.createDirectories(directory.resolve("nginx-scratch"));
         Path settings = Files.writeString(directory.resolve("nginx.conf"), settings(scratch));
         process = ManagedProcess.start(ProcessPlan.of("nginx", directory.path(), List.of(
-                program.toString(), "-p", directory.path().toString(), "-e", scratch.resolve("error.log").toString(), "-c",
+                executable.toString(), "-p", directory.path().toString(), "-e", scratch.resolve("error.log").toString(), "-c",
                 settings.toString())));
-        process.awaitUntil("nginx is listening", START_LIMIT, this::canConnect);
+        process.awaitUntil("nginx is listening", STARTUP_TIMEOUT, this::canConnect);
     }
 
     /** Returns the nginx executable, if it is installed. */
     static Optional<Path> find() {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        return Stream.of(path.split(File.pathSeparator)).map(place -> Path.of(place, "nginx")).filter(Files::isExecutable).findFirst();
+        return Stream.of(path.split(File.pathSeparator)).map(entry -> Path.of(entry, "nginx")).filter(Files::isExecutable).findFirst();
     }
 
     private String settings(Path scratch) {

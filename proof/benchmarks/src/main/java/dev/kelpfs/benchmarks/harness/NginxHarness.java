@@ -1,7 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
 import dev.kelpfs.benchmarks.load.LoadGenerator;
-import dev.kelpfs.benchmarks.load.OwnLoad;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.Ticker;
@@ -49,28 +49,28 @@ public final class NginxHarness {
         NginxHarness harness;
         try {
             harness = new NginxHarness(HarnessOptions.parse(args));
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
-        Path program = Nginx.find().orElse(null);
-        if (program == null) {
+        Path executable = Nginx.find().orElse(null);
+        if (executable == null) {
             System.err.println("nginx is not installed (Debian, Ubuntu: apt-get install nginx-light)");
             System.exit(2);
             return;
         }
-        harness.measure(program);
+        harness.measure(executable);
         System.out.println("\n" + harness.render());
         System.exit(harness.samples.values().stream().flatMap(List::stream).anyMatch(each -> each.load().failures() > 0) ? 1 : 0);
     }
 
-    private void measure(Path program) throws Exception {
+    private void measure(Path executable) throws Exception {
         try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-nginx");
                 MeasuredServers servers = MeasuredServers.start(http, options.weed(), directory);
-                Nginx nginx = new Nginx(program, directory)) {
-            LoadGenerator load = options.ownLoad() ? new OwnLoad(ticker)
-                    : WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new OwnLoad(ticker));
+                Nginx nginx = new Nginx(executable, directory)) {
+            LoadGenerator load = options.ownLoad() ? new BuiltInLoad(ticker)
+                    : WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
             TargetFiles targets = new TargetFiles(http, servers.master().address(), seed.random());
             Path stored = directory.resolve("stored");
             targets.store(stored, FILES, content);

@@ -10,17 +10,17 @@ import java.util.Map;
 /** Paired measurements of two checkouts, and their results table. Ratios are computed per pair. Not thread-safe. */
 final class PairTable {
     /** One workload, run on both checkouts back to back. */
-    private record Pair(Sample here, Sample there) {
+    private record Pair(Sample candidate, Sample baseline) {
         double rateRatio() {
-            return here.perSecond() / there.perSecond();
+            return candidate.perSecond() / baseline.perSecond();
         }
 
-        double processorRatio() {
-            return here.processorMicros() / there.processorMicros();
+        double cpuRatio() {
+            return candidate.cpuMicros() / baseline.cpuMicros();
         }
 
         long failures() {
-            return here.load().failures() + there.load().failures();
+            return candidate.load().failures() + baseline.load().failures();
         }
     }
 
@@ -37,12 +37,12 @@ final class PairTable {
      *
      * @param round 0 for the warm-up, which is discarded
      */
-    void measure(String title, int round, Run here, Run there) throws IOException, InterruptedException {
-        boolean isHereFirst = round % 2 == 0;
-        Sample first = isHereFirst ? here.run() : there.run();
-        Sample second = isHereFirst ? there.run() : here.run();
+    void measure(String title, int round, Run candidate, Run baseline) throws IOException, InterruptedException {
+        boolean isCandidateFirst = round % 2 == 0;
+        Sample first = isCandidateFirst ? candidate.run() : baseline.run();
+        Sample second = isCandidateFirst ? baseline.run() : candidate.run();
         List<Pair> all = pairs.computeIfAbsent(title, any -> new ArrayList<>());
-        if (round > 0) all.add(isHereFirst ? new Pair(first, second) : new Pair(second, first));
+        if (round > 0) all.add(isCandidateFirst ? new Pair(first, second) : new Pair(second, first));
     }
 
     /** Returns the number of failed requests. */
@@ -56,12 +56,12 @@ final class PairTable {
             long failed = all.stream().mapToLong(Pair::failures).sum();
             table.row(
                     title,
-                    text("%,.0f/s", Medians.of(all, pair -> pair.here.perSecond())),
-                    text("%,.0f/s", Medians.of(all, pair -> pair.there.perSecond())),
+                    text("%,.0f/s", Medians.of(all, pair -> pair.candidate.perSecond())),
+                    text("%,.0f/s", Medians.of(all, pair -> pair.baseline.perSecond())),
                     text("%.2f", Medians.of(all, Pair::rateRatio)),
-                    text("%.1f", Medians.of(all, pair -> pair.here.processorMicros())),
-                    text("%.1f", Medians.of(all, pair -> pair.there.processorMicros())),
-                    text("%.2f", Medians.of(all, Pair::processorRatio)),
+                    text("%.1f", Medians.of(all, pair -> pair.candidate.cpuMicros())),
+                    text("%.1f", Medians.of(all, pair -> pair.baseline.cpuMicros())),
+                    text("%.2f", Medians.of(all, Pair::cpuRatio)),
                     failed > 0 ? failed + " FAILED" : "");
         });
         return "medians of " + options.rounds() + " pairs of " + options.seconds() + " s, " + options.connections() + " connections\n\n"

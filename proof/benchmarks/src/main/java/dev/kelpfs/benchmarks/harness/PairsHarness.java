@@ -31,19 +31,19 @@ public final class PairsHarness {
     public static void main(String[] args) throws Exception {
         Seed seed = Seed.announced("bench");
         HarnessOptions options;
-        List<String> given = new ArrayList<>(List.of(args));
-        boolean hasNames = given.remove("names");
+        List<String> arguments = new ArrayList<>(List.of(args));
+        boolean isFilerBenchmark = arguments.remove("names");
         try {
-            options = HarnessOptions.parse(given.toArray(String[]::new));
+            options = HarnessOptions.parse(arguments.toArray(String[]::new));
             if (options.against().isEmpty()) {
                 throw new IllegalArgumentException("missing -against=<launcher of the other checkout>, for example -against=../before/weed");
             }
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
-        PairTable table = hasNames ? new NamedPairs(options, seed).measure() : measure(options, seed.bytes(FILE_BYTES));
+        PairTable table = isFilerBenchmark ? new FilerPairs(options, seed).measure() : measure(options, seed.bytes(FILE_BYTES));
         System.out.println("\n" + table.render(options));
         System.exit(table.failures() == 0 ? 0 : 1);
     }
@@ -51,13 +51,13 @@ public final class PairsHarness {
     /** Runs the by-id workloads. The ceiling server is identical on both sides, so it shows the noise level. */
     private static PairTable measure(HarnessOptions options, byte[] content) throws IOException, InterruptedException {
         PairTable table = new PairTable();
-        try (HttpFiles http = new HttpFiles(); TestDirectory here = TestDirectory.create("here");
-                TestDirectory there = TestDirectory.create("there");
-                MeasuredServers mine = MeasuredServers.start(http, options.weed(), here);
-                MeasuredServers other = MeasuredServers.start(http, options.against().orElseThrow(), there)) {
-            LoadGenerator load = Harness.generator(options, Ticker.system(), here.path());
-            SmallFileLoads first = loads(http, mine, load, options, here.path(), content);
-            SmallFileLoads second = loads(http, other, load, options, there.path(), content);
+        try (HttpFiles http = new HttpFiles(); TestDirectory candidateDirectory = TestDirectory.create("here");
+                TestDirectory baselineDirectory = TestDirectory.create("there");
+                MeasuredServers candidate = MeasuredServers.start(http, options.weed(), candidateDirectory);
+                MeasuredServers baseline = MeasuredServers.start(http, options.against().orElseThrow(), baselineDirectory)) {
+            LoadGenerator load = Harness.generator(options, Ticker.system(), candidateDirectory.path());
+            SmallFileLoads first = loads(http, candidate, load, options, candidateDirectory.path(), content);
+            SmallFileLoads second = loads(http, baseline, load, options, baselineDirectory.path(), content);
             for (int round = 0; round <= options.rounds(); round++) {
                 Duration duration = round == 0 ? WARM_UP : Duration.ofSeconds(options.seconds());
                 System.out.println(round == 0 ? "warming up" : "round " + round + " of " + options.rounds());

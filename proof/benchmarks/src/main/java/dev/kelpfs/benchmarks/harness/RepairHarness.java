@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** Measures volume copy speed, which determines repair time. */
 public final class RepairHarness {
-    private static final double COPY_AT_LEAST = 0.7;
+    private static final double MIN_COPY_RATIO = 0.7;
 
     private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
 
@@ -23,8 +23,8 @@ public final class RepairHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("repair", args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -37,7 +37,7 @@ public final class RepairHarness {
         row("1 GiB as a gRPC stream, not stored", "%.2f s", copies.stream().map(VolumeCopies.Times::stream).toList(), "", false);
         row("1 GiB volume, copied and verified", "%.2f s", copies.stream().map(VolumeCopies.Times::copy).toList(), "", false);
         List<Double> shares = copies.stream().map(times -> times.stream() / times.copy()).toList();
-        row("  speed relative to the stream", "%.2f", shares, ">= " + COPY_AT_LEAST, median(shares) < COPY_AT_LEAST);
+        row("  speed relative to the stream", "%.2f", shares, ">= " + MIN_COPY_RATIO, median(shares) < MIN_COPY_RATIO);
 
         return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.rounds() + " rounds\n\n" + table.render();
     }
@@ -46,10 +46,10 @@ public final class RepairHarness {
         return Medians.of(values, value -> value);
     }
 
-    private void row(String name, String format, List<Double> values, String wanted, boolean missed) {
+    private void row(String name, String format, List<Double> values, String target, boolean missed) {
         table.row(name, String.format(Locale.ROOT, format, median(values)),
                 String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).min().orElseThrow()),
                 String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).max().orElseThrow()),
-                wanted, missed ? "MISSED" : "");
+                target, missed ? "MISSED" : "");
     }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param memory resident memory of the processes
  */
 record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> starts, Memory memory) {
-    private static final double STRICT_MEGABYTE = 1e6;
+    private static final double DECIMAL_MEGABYTE = 1e6;
 
     /** Resident bytes of the servers after startup, and their peak under load. */
     record Memory(long volumeIdle, long volumePeak, long masterIdle, long masterPeak, long versionPeak) {}
@@ -48,22 +48,22 @@ record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> 
                 kind.title,
                 text("%,.0f/s", perSecond),
                 text("%.0f %%", percent),
-                kind.leastPercent == 0 ? "" : kind.leastPercent + " %",
-                kind.aimPercent == 0 ? "" : kind.aimPercent + " %",
-                text("%.1f", Medians.of(all, Sample::processorMicros)),
+                kind.minPercent == 0 ? "" : kind.minPercent + " %",
+                kind.goalPercent == 0 ? "" : kind.goalPercent + " %",
+                text("%.1f", Medians.of(all, Sample::cpuMicros)),
                 text("%.2f", Medians.of(all, Sample::p50Millis)),
                 text("%.2f", Medians.of(all, Sample::p99Millis)),
-                failed > 0 ? failed + " FAILED" : verdict(percent >= kind.leastPercent));
+                failed > 0 ? failed + " FAILED" : verdict(percent >= kind.minPercent));
     }
 
-    private static void time(MarkdownTable table, String name, double seconds, double least, double aim) {
-        table.row(name, text("%.2f s", seconds), "", text("%.1f s", least), text("%.1f s", aim), "", "", "",
-                verdict(seconds <= least));
+    private static void time(MarkdownTable table, String name, double seconds, double limit, double goal) {
+        table.row(name, text("%.2f s", seconds), "", text("%.1f s", limit), text("%.1f s", goal), "", "", "",
+                verdict(seconds <= limit));
     }
 
-    private static void memory(MarkdownTable table, String name, long bytes, int least) {
-        table.row(name, text("%.0f MB", bytes / STRICT_MEGABYTE), "", least + " MB", "", "", "", "",
-                verdict(bytes <= least * STRICT_MEGABYTE));
+    private static void memory(MarkdownTable table, String name, long bytes, int limit) {
+        table.row(name, text("%.0f MB", bytes / DECIMAL_MEGABYTE), "", limit + " MB", "", "", "", "",
+                verdict(bytes <= limit * DECIMAL_MEGABYTE));
     }
 
     private static String verdict(boolean reached) {

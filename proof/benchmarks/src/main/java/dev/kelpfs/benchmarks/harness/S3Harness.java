@@ -26,14 +26,14 @@ import java.util.Optional;
 public final class S3Harness {
     private static final int FILE_BYTES = 4 << 10;
     private static final int PIECE_BYTES = 64 << 20;
-    private static final Duration SETTLE = Duration.ofSeconds(3);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
     private static final String BUCKET = "objects";
     private static final String LISTED = "listed";
 
     private final Ticker ticker = Ticker.system();
     private final Seed seed = Seed.announced("bench s3");
     private final byte[] content = seed.bytes(FILE_BYTES);
-    private final S3Figures figures;
+    private final S3Results results;
     private final HarnessOptions options;
     private final S3Scale scale;
 
@@ -44,7 +44,7 @@ public final class S3Harness {
     private S3Harness(HarnessOptions options, S3Scale scale) {
         this.options = options;
         this.scale = scale;
-        this.figures = new S3Figures(scale);
+        this.results = new S3Results(scale);
     }
 
     /**
@@ -55,18 +55,18 @@ public final class S3Harness {
     public static void main(String[] args) throws Exception {
         S3Harness harness;
         try {
-            List<String> given = new ArrayList<>(List.of(args));
-            boolean isShort = given.remove("short");
-            if (isShort) given.addAll(0, List.of("-rounds=1", "-seconds=1"));
-            harness = new S3Harness(HarnessOptions.parse(given.toArray(String[]::new)), isShort ? S3Scale.SHORT : S3Scale.FULL);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+            List<String> arguments = new ArrayList<>(List.of(args));
+            boolean isShort = arguments.remove("short");
+            if (isShort) arguments.addAll(0, List.of("-rounds=1", "-seconds=1"));
+            harness = new S3Harness(HarnessOptions.parse(arguments.toArray(String[]::new)), isShort ? S3Scale.SHORT : S3Scale.FULL);
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
         harness.measure();
-        System.out.println("\n" + harness.figures.render());
-        System.exit(harness.figures.failures() == 0 ? 0 : 1);
+        System.out.println("\n" + harness.results.render());
+        System.exit(harness.results.failures() == 0 ? 0 : 1);
     }
 
     private void measure() throws IOException, InterruptedException {
@@ -93,29 +93,29 @@ public final class S3Harness {
         ids.store(storedIds, scale.objects(), content);
         Path assign = Files.writeString(directory.resolve("assign"), "/dir/assign\n");
         Path storedKeys = storeObjects(kelp, directory.resolve("stored-keys"));
-        Optional<Path> program = options.against().or(S3Servers::findMinio);
-        if (program.isEmpty()) System.out.println("skipping MinIO: minio executable not found; specify it with -against=<path>");
-        S3Requests minio = program.isEmpty() ? null : requests(servers.startMinio(program.get()));
+        Optional<Path> executable = options.against().or(S3Servers::findMinio);
+        if (executable.isEmpty()) System.out.println("skipping MinIO: minio executable not found; specify it with -against=<path>");
+        S3Requests minio = executable.isEmpty() ? null : requests(servers.startMinio(executable.get()));
         Path storedAtMinio = minio == null ? null : storeObjects(minio, directory.resolve("stored-minio"));
         Path fresh = directory.resolve("fresh");
         for (int round = 0; round <= options.rounds(); round++) {
             System.out.println(round == 0 ? "warming up" : "round " + round + " of " + options.rounds());
             Duration time = round == 0 ? scale.warmUp() : Duration.ofSeconds(options.seconds());
             int count = (int) (scale.freshPerSecond() * time.toSeconds());
-            boolean counts = round > 0;
-            run(counts, S3Figures.Load.GET_BY_ID, Workload.get(servers.volume(), storedIds), load, time);
-            run(counts, S3Figures.Load.GET, Workload.get(kelp.server(), storedKeys), load, time);
-            run(counts, S3Figures.Load.ASSIGN, Workload.get(servers.master(), assign), load, time);
+            boolean isMeasured = round > 0;
+            run(isMeasured, S3Results.Load.GET_BY_ID, Workload.get(servers.volume(), storedIds), load, time);
+            run(isMeasured, S3Results.Load.GET, Workload.get(kelp.server(), storedKeys), load, time);
+            run(isMeasured, S3Results.Load.ASSIGN, Workload.get(servers.master(), assign), load, time);
             ids.writeFresh(fresh, count);
-            run(counts, S3Figures.Load.POST_BY_ID, write(servers.volume(), "POST", fresh), load, time);
+            run(isMeasured, S3Results.Load.POST_BY_ID, write(servers.volume(), "POST", fresh), load, time);
             for (int i = round == 0 ? scale.putWarmUps() : 1; i > 0; i--) {
                 kelp.write(fresh, "PUT", kelp.newNames(BUCKET, count));
-                run(counts, S3Figures.Load.PUT, write(kelp.server(), "PUT", fresh), load, time);
+                run(isMeasured, S3Results.Load.PUT, write(kelp.server(), "PUT", fresh), load, time);
             }
             if (minio == null) continue;
-            run(counts, S3Figures.Load.GET_MINIO, Workload.get(minio.server(), requireNonNull(storedAtMinio)), load, time);
+            run(isMeasured, S3Results.Load.GET_MINIO, Workload.get(minio.server(), requireNonNull(storedAtMinio)), load, time);
             minio.write(fresh, "PUT", minio.newNames(BUCKET, count));
-            run(counts, S3Figures.Load.PUT_MINIO, write(minio.server(), "PUT", fresh), load, time);
+            run(isMeasured, S3Results.Load.PUT_MINIO, write(minio.server(), "PUT", fresh), load, time);
         }
         if (minio != null) minio.close();
     }
@@ -129,15 +129,15 @@ public final class S3Harness {
     }
 
     private Workload write(InetSocketAddress server, String method, Path targets) {
-        BackedMemory.claim((long) scale.freshPerSecond() * FILE_BYTES);
+        BackedMemory.preTouch((long) scale.freshPerSecond() * FILE_BYTES);
         return new Workload(
                 server, method, targets, Workload.Order.SEQUENTIAL, List.of("Content-Type: application/octet-stream"), content);
     }
 
-    private void run(boolean counts, S3Figures.Load kind, Workload workload, LoadGenerator load, Duration time)
+    private void run(boolean isMeasured, S3Results.Load kind, Workload workload, LoadGenerator load, Duration time)
             throws IOException, InterruptedException {
         Sample sample = new Sample(load.run(workload, options.connections(), time), 0);
-        if (counts) figures.add(kind, sample);
+        if (isMeasured) results.add(kind, sample);
     }
 
     /** Alternates between transferring 1 GiB through the gateway and 64 MiB by file id, each over one connection. */
@@ -147,13 +147,13 @@ public final class S3Harness {
         String object = "/" + BUCKET + "/large";
         try (LargeTransfer byId = new LargeTransfer(servers.volume()); LargeTransfer byKey = new LargeTransfer(servers.gateway())) {
             for (int round = 0; round <= options.rounds(); round++) {
-                boolean counts = round > 0;
+                boolean isMeasured = round > 0;
                 FileId id = http.assign(servers.master(), 1).first();
-                time(counts, S3Figures.Transfer.PUT_BY_ID, 1, () -> byId.put("/" + id, piece));
-                time(counts, S3Figures.Transfer.GET_BY_ID, 1, () -> expect(byId.get("/" + id), PIECE_BYTES));
-                time(counts, S3Figures.Transfer.PUT, scale.pieces(),
+                time(isMeasured, S3Results.Transfer.PUT_BY_ID, 1, () -> byId.put("/" + id, piece));
+                time(isMeasured, S3Results.Transfer.GET_BY_ID, 1, () -> expect(byId.get("/" + id), PIECE_BYTES));
+                time(isMeasured, S3Results.Transfer.PUT, scale.pieces(),
                         () -> byKey.put(kelp.target("PUT", object), piece, scale.pieces(), "200"));
-                time(counts, S3Figures.Transfer.GET, scale.pieces(),
+                time(isMeasured, S3Results.Transfer.GET, scale.pieces(),
                         () -> expect(byKey.get(kelp.target("GET", object)), (long) scale.pieces() * PIECE_BYTES));
             }
         }
@@ -163,10 +163,10 @@ public final class S3Harness {
         if (bytes != expected) throw new IOException("expected " + expected + " bytes, got " + bytes);
     }
 
-    private void time(boolean counts, S3Figures.Transfer kind, int pieces, Work work) throws IOException, InterruptedException {
+    private void time(boolean isMeasured, S3Results.Transfer kind, int pieces, Work work) throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
         work.run();
-        if (counts) figures.add(kind, (double) pieces * (PIECE_BYTES >> 20) / (ticker.since(startNanos).toNanos() / 1e9));
+        if (isMeasured) results.add(kind, (double) pieces * (PIECE_BYTES >> 20) / (ticker.since(startNanos).toNanos() / 1e9));
     }
 
     private void listing(S3Requests kelp) throws IOException, InterruptedException {
@@ -177,7 +177,7 @@ public final class S3Harness {
             long startNanos = ticker.nanos();
             int keys = kelp.list(LISTED);
             if (keys != scale.listedKeys()) throw new IOException("listed " + keys + " of " + scale.listedKeys() + " keys");
-            if (round > 0) figures.addListing(ticker.since(startNanos));
+            if (round > 0) results.addListing(ticker.since(startNanos));
         }
     }
 
@@ -185,11 +185,11 @@ public final class S3Harness {
         System.out.println("idle clients");
         String object = "/" + BUCKET + "/small";
         kelp.store(List.of(object), content);
-        Thread.sleep(SETTLE);
+        Thread.sleep(SETTLE_TIME);
         long before = servers.kelp().status().residentBytes();
         try (IdleClients clients = IdleClients.open(servers.gateway(), scale.idleClients(), kelp.target("GET", object), FILE_BYTES)) {
-            Thread.sleep(SETTLE);
-            figures.setIdleClients(clients.count(), servers.kelp().status().residentBytes() - before);
+            Thread.sleep(SETTLE_TIME);
+            results.setIdleClients(clients.count(), servers.kelp().status().residentBytes() - before);
         }
     }
 }

@@ -38,7 +38,7 @@ final class S3Requests implements AutoCloseable {
     private final InetSocketAddress server;
     private final PresignedUrls urls;
     private final RandomGenerator random;
-    private int named;
+    private int nextNumber;
 
     S3Requests(InetSocketAddress server, PresignedUrls urls, RandomGenerator random) {
         this.server = server;
@@ -71,7 +71,7 @@ final class S3Requests implements AutoCloseable {
     List<String> newNames(String bucket, int count) {
         List<String> names = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            int number = named++;
+            int number = nextNumber++;
             names.add(String.format(Locale.ROOT, "/%s/%05d/%08d", bucket, number / PER_FOLDER, number));
         }
         Collections.shuffle(names, random);
@@ -128,9 +128,9 @@ final class S3Requests implements AutoCloseable {
                 .timeout(TIMEOUT)
                 .method(method, body.length == 0 ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofByteArray(body))
                 .build();
-        HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() == 200) return answer.body();
-        throw new IOException(method + " " + request.uri().getPath() + " returned " + answer.statusCode() + " " + answer.body());
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() == 200) return response.body();
+        throw new IOException(method + " " + request.uri().getPath() + " returned " + response.statusCode() + " " + response.body());
     }
 
     @Override

@@ -24,7 +24,7 @@ final class S3Servers implements AutoCloseable {
     static final String SECRET_KEY = "benchmark-secret";
 
     private static final String HOST = "127.0.0.1";
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final TestDirectory directory;
@@ -52,7 +52,7 @@ final class S3Servers implements AutoCloseable {
                 .withArguments(flags)
                 .withEnvironment("AWS_ACCESS_KEY_ID", ACCESS_KEY)
                 .withEnvironment("AWS_SECRET_ACCESS_KEY", SECRET_KEY));
-        kelp.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
+        kelp.awaitUntil("a file id can be assigned", STARTUP_TIMEOUT, () -> {
             http.assign(master, 1);
             return canConnect(gateway);
         });
@@ -63,7 +63,7 @@ final class S3Servers implements AutoCloseable {
         String path = System.getenv().getOrDefault("PATH", "");
         String go = System.getenv().getOrDefault("GOPATH", System.getProperty("user.home") + "/go");
         return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of(go + "/bin"))
-                .map(place -> Path.of(place, "minio")).filter(Files::isExecutable).findFirst();
+                .map(entry -> Path.of(entry, "minio")).filter(Files::isExecutable).findFirst();
     }
 
     /**
@@ -71,16 +71,16 @@ final class S3Servers implements AutoCloseable {
      *
      * @return its address
      */
-    InetSocketAddress startMinio(Path program) throws InterruptedException {
+    InetSocketAddress startMinio(Path executable) throws InterruptedException {
         InetSocketAddress address = reserve();
         ManagedProcess minio = run(ProcessPlan.of("minio", directory.path(), List.of(
-                        program.toString(), "server", directory.resolve("minio-data").toString(), "--address",
+                        executable.toString(), "server", directory.resolve("minio-data").toString(), "--address",
                         HttpFiles.hostPort(address)))
                 .withEnvironment("MINIO_ROOT_USER", ACCESS_KEY)
                 .withEnvironment("MINIO_ROOT_PASSWORD", SECRET_KEY)
                 .withEnvironment("MINIO_UPDATE", "off")
                 .withEnvironment("MINIO_BROWSER", "off"));
-        minio.awaitUntil("MinIO is listening", START_LIMIT, () -> canConnect(address));
+        minio.awaitUntil("MinIO is listening", STARTUP_TIMEOUT, () -> canConnect(address));
         return address;
     }
 

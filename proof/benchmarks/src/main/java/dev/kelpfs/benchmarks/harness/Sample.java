@@ -8,7 +8,7 @@ import dev.kelpfs.benchmarks.load.LoadResult;
  * @param load the load generator's result
  * @param cpuMicros server CPU time per request
  */
-record Sample(LoadResult load, double processorMicros) {
+record Sample(LoadResult load, double cpuMicros) {
     double perSecond() {
         return load.perSecond();
     }

@@ -21,7 +21,7 @@ final class SimulatedServers implements AutoCloseable {
     private static final int STREAMS_PER_CONNECTION = 50;
     private static final int SERVERS_PER_HOST = 100;
     private static final int FIRST_PORT = 10_000;
-    private static final int BEAT_MILLIS = 3_000;
+    private static final int HEARTBEAT_INTERVAL_MILLIS = 3_000;
     private static final int RECORD_VERSION = 3;
 
     private record Node(Heartbeat.Builder name, StreamObserver<Heartbeat> stream) {}
@@ -29,14 +29,14 @@ final class SimulatedServers implements AutoCloseable {
     private final List<RpcChannels> connections = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicInteger ended = new AtomicInteger();
-    private final Thread beats = Thread.ofVirtual().unstarted(this::beat);
+    private final Thread heartbeatThread = Thread.ofVirtual().unstarted(this::sendHeartbeats);
 
     SimulatedServers(RpcRuntime runtime, ServerAddress master, int servers, int volumesEach) {
         for (int server = 0; server < servers; server++) {
             if (server % STREAMS_PER_CONNECTION == 0) connections.add(new RpcChannels(runtime));
             String host = "10.1.0." + (1 + server / SERVERS_PER_HOST);
             int port = FIRST_PORT + server % SERVERS_PER_HOST;
-            Heartbeat.Builder name = Heartbeat.newBuilder().setIp(host).setPort(port).setGrpcPort(port + ServerAddress.GRPC_PORT_DISTANCE)
+            Heartbeat.Builder name = Heartbeat.newBuilder().setIp(host).setPort(port).setGrpcPort(port + ServerAddress.GRPC_PORT_OFFSET)
                     .setPublicUrl(host + ":" + port).setId(host + ":" + port);
             Heartbeat.Builder all = name.clone().setRack("rack" + server % 10).setHasNoEcShards(true)
                     .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(volumesEach + 1));
@@ -64,13 +64,13 @@ final class SimulatedServers implements AutoCloseable {
             stream.onNext(all.build());
             nodes.add(new Node(name, stream));
         }
-        beats.start();
+        heartbeatThread.start();
     }
 
-    private void beat() {
+    private void sendHeartbeats() {
         try {
             while (true) {
-                Thread.sleep(BEAT_MILLIS);
+                Thread.sleep(HEARTBEAT_INTERVAL_MILLIS);
                 for (Node node : nodes) node.stream.onNext(node.name.build());
             }
         } catch (InterruptedException | IllegalStateException closed) {
@@ -85,7 +85,7 @@ final class SimulatedServers implements AutoCloseable {
 
     @Override
     public void close() {
-        beats.interrupt();
+        heartbeatThread.interrupt();
         connections.forEach(RpcChannels::close);
     }
 }

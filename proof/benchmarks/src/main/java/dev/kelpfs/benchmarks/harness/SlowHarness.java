@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
  */
 public final class SlowHarness {
     private static final int CLIENTS = 5000;
-    private static final Duration PER_WAY = Duration.ofSeconds(15);
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration DURATION_PER_BEHAVIOR = Duration.ofSeconds(15);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final String HOST = "127.0.0.1";
     private static final double MIB = 1 << 20;
 
@@ -55,69 +55,69 @@ public final class SlowHarness {
             System.exit(2);
         }
         SlowHarness harness = new SlowHarness(Path.of(args[0].substring("-weed=".length())).toAbsolutePath());
-        for (SlowClientBehavior way : SlowClientBehavior.values()) harness.measure(way);
+        for (SlowClientBehavior behavior : SlowClientBehavior.values()) harness.measure(behavior);
         System.out.println("\n" + harness.table.render());
         System.exit(0);
     }
 
-    private void measure(SlowClientBehavior way) throws Exception {
-        System.out.println(way);
+    private void measure(SlowClientBehavior behavior) throws Exception {
+        System.out.println(behavior);
         try (TestDirectory directory = TestDirectory.create("bench-slow"); HttpFiles files = new HttpFiles();
                 PortPair master = PortPair.reserve(); PortPair volume = PortPair.reserve(); PortPair metrics = PortPair.reserve();
                 ManagedProcess server = ManagedProcess.start(ProcessPlan.of("server", directory.path(), List.of(weed.toString(), "server",
                         "-ip=" + HOST, "-dir=" + directory.resolve("data"), "-master.port=" + master.http(),
                         "-volume.port=" + volume.http(), "-metricsPort=" + metrics.http())))) {
-            InetSocketAddress at = new InetSocketAddress(HOST, master.http());
-            server.awaitUntil("a file id can be assigned", START_LIMIT, () -> {
-                files.assign(at, 1);
+            InetSocketAddress masterAddress = new InetSocketAddress(HOST, master.http());
+            server.awaitUntil("a file id can be assigned", STARTUP_TIMEOUT, () -> {
+                files.assign(masterAddress, 1);
                 return true;
             });
             Seed seed = Seed.announced("bench slow");
-            FileId stored = store(files, at, seed.bytes(100_000));
-            FileId large = store(files, at, seed.bytes(5_000_000));
-            FileId packed = files.assign(at, 1).first();
+            FileId stored = store(files, masterAddress, seed.bytes(100_000));
+            FileId large = store(files, masterAddress, seed.bytes(5_000_000));
+            FileId compressed = files.assign(masterAddress, 1).first();
             String words = "the same words again and again ".repeat(100_000);
-            http.send(HttpRequest.newBuilder(uri(volume, packed.toString())).header("Content-Type", "text/plain")
+            http.send(HttpRequest.newBuilder(uri(volume, compressed.toString())).header("Content-Type", "text/plain")
                     .PUT(HttpRequest.BodyPublishers.ofString(words, StandardCharsets.US_ASCII)).build(),
                     HttpResponse.BodyHandlers.discarding());
-            FileId free = files.assign(at, CLIENTS + 1).first();
+            FileId free = files.assign(masterAddress, CLIENTS + 1).first();
             try (SlowClients slow = SlowClients.open(new InetSocketAddress(HOST, volume.http()), CLIENTS,
-                    way.opening(stored.toString(), large.toString(), packed.toString(), free.toString()), 'x')) {
-                watch(way, server, uri(volume, stored.toString()), uri(metrics, "metrics"), slow);
+                    behavior.opening(stored.toString(), large.toString(), compressed.toString(), free.toString()), 'x')) {
+                watch(behavior, server, uri(volume, stored.toString()), uri(metrics, "metrics"), slow);
             }
         }
     }
 
-    private void watch(SlowClientBehavior way, ManagedProcess server, URI file, URI metrics, SlowClients slow) throws Exception {
+    private void watch(SlowClientBehavior behavior, ManagedProcess server, URI file, URI metrics, SlowClients slow) throws Exception {
         double heap = 0;
         double buffers = 0;
         long resident = 0;
-        double waited = 0;
-        for (long startNanos = ticker.nanos(); ticker.since(startNanos).compareTo(PER_WAY) < 0; ) {
-            long asked = ticker.nanos();
+        double maxReadMillis = 0;
+        for (long startNanos = ticker.nanos(); ticker.since(startNanos).compareTo(DURATION_PER_BEHAVIOR) < 0; ) {
+            long requestNanos = ticker.nanos();
             http.send(HttpRequest.newBuilder(file).build(), HttpResponse.BodyHandlers.discarding());
-            waited = Math.max(waited, ticker.since(asked).toNanos() / 1e6);
-            String figures = http.send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString()).body();
-            heap = Math.max(heap, value(figures, "jvm_memory_used_bytes{area=\"heap\"} "));
-            buffers = Math.max(buffers, value(figures, "kelp_http_buffer_bytes "));
+            maxReadMillis = Math.max(maxReadMillis, ticker.since(requestNanos).toNanos() / 1e6);
+            String exposition = http.send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString()).body();
+            heap = Math.max(heap, value(exposition, "jvm_memory_used_bytes{area=\"heap\"} "));
+            buffers = Math.max(buffers, value(exposition, "kelp_http_buffer_bytes "));
             resident = Math.max(resident, server.status().residentBytes());
         }
-        table.row(way.toString(), text(heap / MIB), text(buffers / MIB), text(resident / MIB), text(waited),
+        table.row(behavior.toString(), text(heap / MIB), text(buffers / MIB), text(resident / MIB), text(maxReadMillis),
                 Integer.toString(slow.ended()));
     }
 
     private static FileId store(HttpFiles files, InetSocketAddress master, byte[] content) throws IOException, InterruptedException {
-        HttpFiles.Range place = files.assign(master, 1);
-        files.store(place.url(), place.first(), content);
-        return place.first();
+        HttpFiles.Range range = files.assign(master, 1);
+        files.store(range.url(), range.first(), content);
+        return range.first();
     }
 
     private static URI uri(PortPair port, String path) {
         return URI.create("http://" + HOST + ":" + port.http() + "/" + path);
     }
 
-    private static double value(String figures, String name) {
-        Matcher found = Pattern.compile("^" + Pattern.quote(name) + "(\\S+)$", Pattern.MULTILINE).matcher(figures);
+    private static double value(String exposition, String name) {
+        Matcher found = Pattern.compile("^" + Pattern.quote(name) + "(\\S+)$", Pattern.MULTILINE).matcher(exposition);
         if (!found.find()) throw new IllegalStateException("the server does not export the metric " + name);
         return Double.parseDouble(found.group(1));
     }

@@ -86,9 +86,9 @@ final class SmallFileLoads {
             case RAW_POST -> post(server.address(), fresh(duration), "application/octet-stream", content);
             case MULTIPART_POST -> post(server.address(), fresh(duration), "multipart/form-data; boundary=" + BOUNDARY, multipart());
         };
-        Duration before = server.process().status().processorTime();
+        Duration before = server.process().status().cpuTime();
         LoadResult result = load.run(workload, connections, duration);
-        Duration used = server.process().status().processorTime().minus(before);
+        Duration used = server.process().status().cpuTime().minus(before);
         return new Sample(result, used.toNanos() / 1e3 / Math.max(1, result.requests()));
     }
 
@@ -96,7 +96,7 @@ final class SmallFileLoads {
         Path file = directory.resolve("fresh");
         long ids = FRESH_IDS_PER_SECOND * duration.toSeconds();
         files.writeFresh(file, (int) ids);
-        BackedMemory.claim(ids * 2 * content.length);
+        BackedMemory.preTouch(ids * 2 * content.length);
         return file;
     }
 

@@ -16,9 +16,9 @@ import java.util.function.DoublePredicate;
  * bucket.
  */
 public final class SyncHarness {
-    private static final double ARRIVAL_AT_LEAST = 0.3;
-    private static final double LAG_AT_MOST = 2;
-    private static final double REMOTE_AT_LEAST = 0.8;
+    private static final double MIN_REPLICATION_RATIO = 0.3;
+    private static final double MAX_LAG_SECONDS = 2;
+    private static final double MIN_REMOTE_RATIO = 0.8;
 
     private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "");
 
@@ -33,8 +33,8 @@ public final class SyncHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("sync", args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -62,17 +62,17 @@ public final class SyncHarness {
         for (int round = 0; round <= options.rounds(); round++) {
             System.out.println(round == 0 ? "sync: warming up" : "sync: round " + round + " of " + options.rounds());
             SyncedFiles.Burst burst = files.burst("/burst-" + round);
-            double lag = files.longestLag("/steady-" + round, burst.takenPerSecond() / 10);
+            double lag = files.maxLag("/steady-" + round, burst.writtenPerSecond() / 10);
             if (round == 0) continue;
             bursts.add(burst);
             lags.add(lag);
         }
-        row("20,000 files of 1 KiB written to the source", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::takenPerSecond).toList(), "",
+        row("20,000 files of 1 KiB written to the source", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::writtenPerSecond).toList(), "",
                 value -> true);
         row("  replicated to the target", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::arrivedPerSecond).toList(), "", value -> true);
-        row("  ratio", "%.2f", bursts.stream().map(burst -> burst.arrivedPerSecond() / burst.takenPerSecond()).toList(),
-                ">= " + ARRIVAL_AT_LEAST, value -> value >= ARRIVAL_AT_LEAST);
-        row("max lag at a tenth of that rate", "%.2f s", lags, "<= " + LAG_AT_MOST + " s", value -> value <= LAG_AT_MOST);
+        row("  ratio", "%.2f", bursts.stream().map(burst -> burst.arrivedPerSecond() / burst.writtenPerSecond()).toList(),
+                ">= " + MIN_REPLICATION_RATIO, value -> value >= MIN_REPLICATION_RATIO);
+        row("max lag at a tenth of that rate", "%.2f s", lags, "<= " + MAX_LAG_SECONDS + " s", value -> value <= MAX_LAG_SECONDS);
     }
 
     private void remoteReads(RoundsOptions options, MountedBucketReads reads) throws IOException, InterruptedException {
@@ -85,15 +85,15 @@ public final class SyncHarness {
         row("100 MiB downloaded from a bucket", "%.2f s", times.stream().map(MountedBucketReads.Times::plain).toList(), "", value -> true);
         row("first read through the remote mount", "%.2f s", times.stream().map(MountedBucketReads.Times::mounted).toList(), "",
                 value -> true);
-        row("  relative speed", "%.2f", times.stream().map(each -> each.plain() / each.mounted()).toList(), ">= " + REMOTE_AT_LEAST,
-                value -> value >= REMOTE_AT_LEAST);
+        row("  relative speed", "%.2f", times.stream().map(each -> each.plain() / each.mounted()).toList(), ">= " + MIN_REMOTE_RATIO,
+                value -> value >= MIN_REMOTE_RATIO);
     }
 
-    private void row(String name, String format, List<Double> values, String wanted, DoublePredicate isReached) {
+    private void row(String name, String format, List<Double> values, String target, DoublePredicate isReached) {
         double median = Medians.of(values, value -> value);
         table.row(name, String.format(Locale.ROOT, format, median),
                 String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).min().orElseThrow()),
                 String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).max().orElseThrow()),
-                wanted, isReached.test(median) ? "" : "MISSED");
+                target, isReached.test(median) ? "" : "MISSED");
     }
 }

@@ -29,7 +29,7 @@ final class SyncedFiles {
     private static final int STEADY_SECONDS = 10;
     private static final int THREADS = 16;
     private static final byte[] CONTENT = new byte[1024];
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final HttpFiles http;
     private final InetSocketAddress from;
@@ -51,16 +51,16 @@ final class SyncedFiles {
     }
 
     /** Files per second written to the source and replicated to the target, both measured from the first request. */
-    record Burst(double takenPerSecond, double arrivedPerSecond) {}
+    record Burst(double writtenPerSecond, double arrivedPerSecond) {}
 
     Burst burst(String directory) throws IOException, InterruptedException {
         try (Arrivals arrivals = new Arrivals(directory)) {
             long start = ticker.nanos();
             store(directory, FILES, 0);
-            long taken = ticker.nanos();
+            long acknowledged = ticker.nanos();
             arrivals.await(FILES);
             long last = arrivals.nanos.values().stream().mapToLong(nanos -> nanos - start).max().orElseThrow();
-            return new Burst(FILES * 1e9 / (taken - start), FILES * 1e9 / last);
+            return new Burst(FILES * 1e9 / (acknowledged - start), FILES * 1e9 / last);
         }
     }
 
@@ -69,11 +69,11 @@ final class SyncedFiles {
      *
      * @return the longest time from a write's response to the file's arrival, in seconds
      */
-    double longestLag(String directory, double perSecond) throws IOException, InterruptedException {
+    double maxLag(String directory, double perSecond) throws IOException, InterruptedException {
         try (Arrivals arrivals = new Arrivals(directory)) {
-            Map<String, Long> taken = store(directory, (int) (perSecond * STEADY_SECONDS), perSecond);
-            arrivals.await(taken.size());
-            long longest = taken.entrySet().stream()
+            Map<String, Long> acknowledged = store(directory, (int) (perSecond * STEADY_SECONDS), perSecond);
+            arrivals.await(acknowledged.size());
+            long longest = acknowledged.entrySet().stream()
                     .mapToLong(file -> requireNonNull(arrivals.nanos.get(file.getKey())) - file.getValue())
                     .max().orElseThrow();
             return longest / 1e9;
@@ -87,7 +87,7 @@ final class SyncedFiles {
      * @return the time at which each write was acknowledged, by file name
      */
     private Map<String, Long> store(String directory, int files, double perSecond) throws IOException, InterruptedException {
-        Map<String, Long> taken = new ConcurrentHashMap<>();
+        Map<String, Long> acknowledged = new ConcurrentHashMap<>();
         long start = ticker.nanos();
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> parts = new ArrayList<>();
@@ -98,7 +98,7 @@ final class SyncedFiles {
                         long due = perSecond == 0 ? 0 : start + (long) (i / perSecond * 1e9) - ticker.nanos();
                         if (due > 0) ticker.sleep(Duration.ofNanos(due));
                         http.put(from, directory + "/" + i, CONTENT);
-                        taken.put(String.valueOf(i), ticker.nanos());
+                        acknowledged.put(String.valueOf(i), ticker.nanos());
                     }
                     return null;
                 }));
@@ -107,7 +107,7 @@ final class SyncedFiles {
         } catch (ExecutionException failed) {
             throw new IOException("failed to store a file", failed.getCause());
         }
-        return taken;
+        return acknowledged;
     }
 
     /** Records the arrival times of a directory's files. */
@@ -135,7 +135,7 @@ final class SyncedFiles {
         }
 
         void await(int files) throws InterruptedException {
-            sync.awaitUntil(files + " files have reached the other cluster", LIMIT, () -> nanos.size() >= files);
+            sync.awaitUntil(files + " files have reached the other cluster", TIMEOUT, () -> nanos.size() >= files);
         }
 
         @Override

@@ -72,7 +72,7 @@ final class VolumeCopies {
                         RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
                         List.of(new PlainSource(content)), () -> "bench");
                 HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-repair");
-                CopyServers servers = CopyServers.start(http, weed, directory)) {
+                ReplicaServers servers = ReplicaServers.start(http, weed, directory)) {
             HttpFiles.Range range = http.assign(servers.master().address(), FILES, "&writableVolumeCount=1&collection=big");
             for (FileId id : range.ids()) http.store(range.url(), id, content);
             boolean isOnFirst = range.url().equals(HttpFiles.hostPort(servers.first().address()));
@@ -81,7 +81,7 @@ final class VolumeCopies {
             ServerAddress local = new ServerAddress("127.0.0.1", plain.port(), plain.port());
             List<Times> times = new ArrayList<>();
             for (int round = 0; round <= rounds; round++) {
-                BackedMemory.claim((long) FILES * FILE_BYTES);
+                BackedMemory.preTouch((long) FILES * FILE_BYTES);
                 long start = ticker.nanos();
                 Iterator<CopyFileResponse> pieces =
                         VolumeServerGrpc.newBlockingStub(channels.to(local)).copyFile(CopyFileRequest.getDefaultInstance());

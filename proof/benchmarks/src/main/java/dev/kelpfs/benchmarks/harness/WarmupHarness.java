@@ -51,8 +51,8 @@ public final class WarmupHarness {
         WarmupHarness harness;
         try {
             harness = new WarmupHarness(HarnessOptions.parse(args), seed.bytes(FILE_BYTES));
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -96,10 +96,10 @@ public final class WarmupHarness {
     }
 
     private String render() {
-        List<String> heads = new ArrayList<>(List.of("thousand requests/s (% of warm rate)"));
-        SHOWN.forEach(end -> heads.add("to " + end + " s"));
-        heads.addAll(List.of("warm", "CPU µs cold", "CPU µs warm"));
-        MarkdownTable table = new MarkdownTable(heads.toArray(String[]::new));
+        List<String> headers = new ArrayList<>(List.of("thousand requests/s (% of warm rate)"));
+        SHOWN.forEach(end -> headers.add("to " + end + " s"));
+        headers.addAll(List.of("warm", "CPU µs cold", "CPU µs warm"));
+        MarkdownTable table = new MarkdownTable(headers.toArray(String[]::new));
         samples.forEach((row, windows) -> {
             List<Sample> warm = windows.entrySet().stream().filter(window -> window.getKey() > WARM_SECONDS)
                     .flatMap(window -> window.getValue().stream()).toList();
@@ -110,8 +110,8 @@ public final class WarmupHarness {
                 cells.add(text("%.1f", rate / 1000) + text(" (%.0f %%)", 100 * rate / warmRate));
             }
             cells.add(text("%.1f", warmRate / 1000));
-            cells.add(text("%.0f", Medians.of(requireNonNull(windows.get(SHOWN.getFirst())), Sample::processorMicros)));
-            cells.add(text("%.0f", Medians.of(warm, Sample::processorMicros)));
+            cells.add(text("%.0f", Medians.of(requireNonNull(windows.get(SHOWN.getFirst())), Sample::cpuMicros)));
+            cells.add(text("%.0f", Medians.of(warm, Sample::cpuMicros)));
             table.row(cells.toArray(String[]::new));
         });
         return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.connections() + " connections, medians of "

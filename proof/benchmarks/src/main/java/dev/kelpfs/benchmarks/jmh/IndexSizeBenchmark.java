@@ -35,8 +35,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 1)
 @Fork(1)
 public class IndexSizeBenchmark {
-    private static final int LOOKS = 1000;
-    private static final int FILLINGS = 3;
+    private static final int SAMPLES = 1000;
+    private static final int RUNS = 3;
 
     @Param({"1000", "100000", "1000000", "10000000", "50000000"})
     int keys;
@@ -46,7 +46,7 @@ public class IndexSizeBenchmark {
     /** Auxiliary JMH counters. JMH sums them across iterations, so there is only one iteration. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
-    public static class Seen {
+    public static class Counters {
         /** Mean over the second half of the fill. */
         public double bytesPerNeedle;
         /** Maximum over the second half of the fill. */
@@ -63,30 +63,30 @@ public class IndexSizeBenchmark {
     }
 
     @Benchmark
-    public long ascending(Seen seen) {
-        return fillings(seen, () -> null);
+    public long ascending(Counters counters) {
+        return fillRepeatedly(counters, () -> null);
     }
 
     @Benchmark
-    public long random(Seen seen) {
-        return fillings(seen, () -> new SplittableRandom(1));
+    public long random(Counters counters) {
+        return fillRepeatedly(counters, () -> new SplittableRandom(1));
     }
 
-    private long fillings(Seen seen, Supplier<@Nullable SplittableRandom> keyChoice) {
+    private long fillRepeatedly(Counters counters, Supplier<@Nullable SplittableRandom> keyChoice) {
         int[] shortestNanos = new int[keys + 1];
         Arrays.fill(shortestNanos, Integer.MAX_VALUE);
         shortestNanos[0] = 0;
         long count = 0;
-        for (int i = 0; i < FILLINGS; i++) count += fill(seen, shortestNanos, keyChoice.get());
-        seen.longestInsertMicros = Arrays.stream(shortestNanos).max().orElse(0) / 1e3;
+        for (int i = 0; i < RUNS; i++) count += fill(counters, shortestNanos, keyChoice.get());
+        counters.longestInsertMicros = Arrays.stream(shortestNanos).max().orElse(0) / 1e3;
         return count;
     }
 
-    private long fill(Seen seen, int[] shortestNanos, @Nullable SplittableRandom random) {
+    private long fill(Counters counters, int[] shortestNanos, @Nullable SplittableRandom random) {
         try (NeedleIndex index = new NeedleIndex(0x5eed)) {
             double sum = 0;
-            int looks = 0;
-            int step = Math.max(1, keys / LOOKS);
+            int samples = 0;
+            int step = Math.max(1, keys / SAMPLES);
             long before = ticker.nanos();
             for (int i = 1; i <= keys; i++) {
                 index.put(random == null ? i : random.nextLong(), IndexEntry.of(8L * i, 1024));
@@ -94,16 +94,16 @@ public class IndexSizeBenchmark {
                 long took = now - before;
                 before = now;
                 shortestNanos[i] = (int) Math.min(shortestNanos[i], took);
-                seen.longestSeenMicros = Math.max(seen.longestSeenMicros, took / 1e3);
+                counters.longestSeenMicros = Math.max(counters.longestSeenMicros, took / 1e3);
                 if (i < keys / 2 || i % step != 0) continue;
                 double bytes = (double) index.memoryBytes() / i;
-                seen.mostBytesPerNeedle = Math.max(seen.mostBytesPerNeedle, bytes);
+                counters.mostBytesPerNeedle = Math.max(counters.mostBytesPerNeedle, bytes);
                 sum += bytes;
-                looks++;
+                samples++;
                 before = ticker.nanos();
             }
-            seen.bytesPerNeedle = sum / looks;
-            seen.finalBytesPerNeedle = (double) index.memoryBytes() / index.count();
+            counters.bytesPerNeedle = sum / samples;
+            counters.finalBytesPerNeedle = (double) index.memoryBytes() / index.count();
             return index.count();
         }
     }

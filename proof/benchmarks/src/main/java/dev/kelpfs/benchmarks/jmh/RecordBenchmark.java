@@ -2,7 +2,7 @@ package dev.kelpfs.benchmarks.jmh;
 
 import dev.kelpfs.core.Cookie;
 import dev.kelpfs.core.NeedleKey;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleRecord;
@@ -63,7 +63,7 @@ public class RecordBenchmark {
 
     /** Parses a record and verifies its checksum, as a read does. */
     @Benchmark
-    public int parse() throws DamagedRecordException {
+    public int parse() throws CorruptRecordException {
         return NeedleRecord.parse(record, RecordVersion.CURRENT, KEY.bits(), bodyBytes, FILE, 8).dataBytes();
     }
 

@@ -37,7 +37,7 @@ public class SmallIndexesBenchmark {
     /** Auxiliary JMH counters. JMH sums them across iterations, so there is only one iteration. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
-    public static class Seen {
+    public static class Counters {
         public double bytesPerIndex;
 
         @Setup(Level.Iteration)
@@ -47,7 +47,7 @@ public class SmallIndexesBenchmark {
     }
 
     @Benchmark
-    public long fill(Seen seen) {
+    public long fill(Counters counters) {
         NeedleIndex[] all = new NeedleIndex[indexes];
         for (int i = 0; i < indexes; i++) all[i] = new NeedleIndex(i);
         for (int key = 1; key <= keys; key++) {
@@ -58,7 +58,7 @@ public class SmallIndexesBenchmark {
             bytes += index.memoryBytes();
             index.close();
         }
-        seen.bytesPerIndex = (double) bytes / indexes;
+        counters.bytesPerIndex = (double) bytes / indexes;
         return bytes;
     }
 }

@@ -28,8 +28,8 @@ final class LatencyHistogram {
     /**
      * Returns the upper bound of the bucket that contains the given quantile (0 to 1), or 0 if the histogram is empty.
      */
-    long percentile(double share) {
-        long rank = Math.max(1, (long) Math.ceil(share * total));
+    long percentile(double quantile) {
+        long rank = Math.max(1, (long) Math.ceil(quantile * total));
         long seen = 0;
         for (int i = 0; i < counts.length; i++) {
             seen += counts[i];

@@ -22,8 +22,8 @@ public final class SteadyReads {
     /** Uses several connections, because each one is served by a single server thread. */
     private static final int CONNECTIONS = 4;
     private static final int BUFFER_BYTES = 16 * 1024;
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(60);
-    private static final long LONG_NANOS = 50_000_000;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+    private static final long SLOW_NANOS = 50_000_000;
     private static final int MAX_PRINTED = 20;
 
     private final Workload workload;
@@ -46,7 +46,7 @@ public final class SteadyReads {
      * @param clientDelayNanos the client's worst scheduling delay on a busy machine; this much of the highest latency
      *     may be the client's own
      */
-    public record Result(long reads, long failures, long p50Nanos, long p99Nanos, long longestNanos, long ownNanos) {}
+    public record Result(long reads, long failures, long p50Nanos, long p99Nanos, long maxNanos, long clientDelayNanos) {}
 
     /** Starts the client thread. */
     public static SteadyReads start(Workload workload, int perSecond, Ticker ticker) {
@@ -73,11 +73,11 @@ public final class SteadyReads {
         Supplier<byte[]> targets = Targets.read(workload).of(0, 1);
         byte[] head = workload.head().getBytes(StandardCharsets.US_ASCII);
         byte[] tail = workload.tail().getBytes(StandardCharsets.US_ASCII);
-        byte[] answer = new byte[BUFFER_BYTES];
+        byte[] response = new byte[BUFFER_BYTES];
         LatencyHistogram latencies = new LatencyHistogram();
         long failures = 0;
-        long longest = 0;
-        long own = 0;
+        long max = 0;
+        long clientDelay = 0;
         int printed = 0;
         List<Socket> sockets = new ArrayList<>();
         try {
@@ -90,7 +90,7 @@ public final class SteadyReads {
                 if (due > ticker.nanos()) {
                     ticker.sleep(Duration.ofNanos(due - ticker.nanos()));
                     from = ticker.nanos();
-                    own = Math.max(own, from - due);
+                    clientDelay = Math.max(clientDelay, from - due);
                 }
                 Socket socket = sockets.get(i % CONNECTIONS);
                 byte[] target = targets.get();
@@ -98,28 +98,28 @@ public final class SteadyReads {
                 socket.getOutputStream().write(request.array());
                 int status = 0;
                 while (status == 0) {
-                    int got = socket.getInputStream().read(answer);
+                    int got = socket.getInputStream().read(response);
                     if (got < 0) throw new IOException("the server closed a keep-alive connection");
-                    status = parser.accept(ByteBuffer.wrap(answer, 0, got));
+                    status = parser.accept(ByteBuffer.wrap(response, 0, got));
                 }
                 long waited = ticker.nanos() - from;
                 latencies.record(waited);
                 if (status / 100 != 2) failures++;
-                if (waited > LONG_NANOS && waited > longest && printed++ < MAX_PRINTED) {
+                if (waited > SLOW_NANOS && waited > max && printed++ < MAX_PRINTED) {
                     System.out.printf(Locale.ROOT, "  waited %.0f ms after %.1f s%n", waited / 1e6, (from - start) / 1e9);
                 }
-                longest = Math.max(longest, waited);
+                max = Math.max(max, waited);
             }
         } finally {
             for (Socket socket : sockets) socket.close();
         }
-        return new Result(latencies.count(), failures, latencies.percentile(0.5), latencies.percentile(0.99), longest, own);
+        return new Result(latencies.count(), failures, latencies.percentile(0.5), latencies.percentile(0.99), max, clientDelay);
     }
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(workload.address().getAddress(), workload.address().getPort());
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) ANSWER_LIMIT.toMillis());
+        socket.setSoTimeout((int) RESPONSE_TIMEOUT.toMillis());
         return socket;
     }
 }

@@ -71,9 +71,9 @@ public final class WrkLoad implements LoadGenerator {
                 "wrk", "-t" + threads, "-c" + connections, "-d" + Math.max(1, duration.toSeconds()) + "s", "-s",
                 script.toString(), url, "--", workload.method(), workload.targets().toString(),
                 workload.order().name().toLowerCase(Locale.ROOT), rest.toString(), Integer.toString(threads));
-        Called called = call(command, duration.plus(GRACE));
-        if (called.exitCode() != 0) throw new IOException("wrk exited with code " + called.exitCode() + ": " + called.output());
-        return parse(called.output());
+        CommandResult execution = call(command, duration.plus(GRACE));
+        if (execution.exitCode() != 0) throw new IOException("wrk exited with code " + execution.exitCode() + ": " + execution.output());
+        return parse(execution.output());
     }
 
     static LoadResult parse(String output) throws IOException {
@@ -87,17 +87,17 @@ public final class WrkLoad implements LoadGenerator {
                 TimeUnit.MICROSECONDS.toNanos(Long.parseLong(result.group(5))));
     }
 
-    private record Called(int exitCode, String output) {}
+    private record CommandResult(int exitCode, String output) {}
 
-    private static Called call(List<String> command, Duration limit) throws IOException, InterruptedException {
+    private static CommandResult call(List<String> command, Duration timeout) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             process.getOutputStream().close();
             // The output is only a few lines, so it cannot fill the pipe while we wait.
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(command.get(0) + " did not exit within " + limit.toSeconds() + " s");
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException(command.get(0) + " did not exit within " + timeout.toSeconds() + " s");
             }
-            return new Called(process.exitValue(), new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            return new CommandResult(process.exitValue(), new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         } finally {
             process.destroyForcibly();
         }

@@ -54,7 +54,7 @@ final class DurableWrites {
             List<Volume> all = new ArrayList<>();
             for (int i = 1; i <= volumes; i++) all.add(store.create(i));
             run(threads, writers, all, duration.dividedBy(4));
-            timer.forget();
+            timer.reset();
             long start = ticker.nanos();
             long writes = run(threads, writers, all, duration);
             double seconds = ticker.since(start).toNanos() / 1e9;

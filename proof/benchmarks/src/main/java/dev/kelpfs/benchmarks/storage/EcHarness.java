@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.storage;
 
-import dev.kelpfs.benchmarks.harness.CodedReads;
+import dev.kelpfs.benchmarks.harness.EcReads;
 import dev.kelpfs.benchmarks.harness.MarkdownTable;
 import dev.kelpfs.benchmarks.harness.Medians;
 import dev.kelpfs.benchmarks.harness.RoundsOptions;
@@ -37,13 +37,13 @@ public final class EcHarness {
 
     private static final int FILE_BYTES = 1 << 20;
     private static final int FILES = 1024;
-    private static final double WRITTEN_SHARE = 1.4;
+    private static final double WRITE_AMPLIFICATION = 1.4;
     private static final double MAX_RATIO = 1.5;
 
-    private static final double ENCODED_AT_LEAST = 2;
-    private static final double REBUILT_AT_LEAST = 1;
+    private static final double MIN_ENCODE_RATE = 2;
+    private static final double MIN_REBUILD_RATE = 1;
 
-    private static final double CODED_READS_AT_LEAST = 0.6;
+    private static final double MIN_EC_READ_RATIO = 0.6;
 
     private final Path weed;
     private final int rounds;
@@ -65,8 +65,8 @@ public final class EcHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("ec", args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -82,7 +82,7 @@ public final class EcHarness {
 
     private void coder() {
         byte[][] data = new byte[10][SHARD_BYTES];
-        byte[][] made = new byte[4][SHARD_BYTES];
+        byte[][] output = new byte[4][SHARD_BYTES];
         byte[][] copy = new byte[10][SHARD_BYTES];
         SplittableRandom random = new SplittableRandom(1);
         for (byte[] shard : data) random.nextBytes(shard);
@@ -90,13 +90,13 @@ public final class EcHarness {
         rates("memory copy on one core", 0, () -> {
             for (int i = 0; i < data.length; i++) System.arraycopy(data[i], 0, copy[i], 0, SHARD_BYTES);
         });
-        rates("encode 10 data shards", ENCODED_AT_LEAST, () -> code.encode(data, made, SHARD_BYTES));
-        rates("rebuild four lost data shards", REBUILT_AT_LEAST,
-                () -> code.compute(LAST_TEN_BITS, data, FIRST_FOUR_BITS, made, SHARD_BYTES));
+        rates("encode 10 data shards", MIN_ENCODE_RATE, () -> code.encode(data, output, SHARD_BYTES));
+        rates("rebuild four lost data shards", MIN_REBUILD_RATE,
+                () -> code.compute(LAST_TEN_BITS, data, FIRST_FOUR_BITS, output, SHARD_BYTES));
     }
 
     /** Measures throughput in GB of data per second, and adds a row. */
-    private void rates(String name, double atLeast, Runnable pass) {
+    private void rates(String name, double minRate, Runnable pass) {
         List<Double> rates = new ArrayList<>();
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             long start = ticker.nanos();
@@ -104,7 +104,7 @@ public final class EcHarness {
             double rate = (double) PASSES * 10 * SHARD_BYTES / ticker.since(start).toNanos();
             if (round >= 0) rates.add(rate);
         }
-        row(name, "%.2f GB/s", rates, atLeast == 0 ? "" : text(">= %.1f GB/s", atLeast), Medians.of(rates, rate -> rate) < atLeast);
+        row(name, "%.2f GB/s", rates, minRate == 0 ? "" : text(">= %.1f GB/s", minRate), Medians.of(rates, rate -> rate) < minRate);
     }
 
     private void volume() throws IOException {
@@ -123,22 +123,22 @@ public final class EcHarness {
             volume.markReadOnly(false, false);
             List<Double> disks = new ArrayList<>();
             List<Double> encodings = new ArrayList<>();
-            List<Double> times = new ArrayList<>();
+            List<Double> ratios = new ArrayList<>();
             for (int round = -1; round < rounds; round++) {
                 System.out.println("encoding, round " + (round + 1));
-                double alone = copy(disk, volume.files().dat(), directory.resolve("copy"));
+                double diskSeconds = copy(disk, volume.files().dat(), directory.resolve("copy"));
                 long start = ticker.nanos();
                 opened.store().shards().encode(volume, ShardRatio.DEFAULT, () -> false);
                 double encoding = ticker.since(start).toNanos() / 1e9;
                 opened.store().shards().remove(volume.files().name(), -1);
                 if (round < 0) continue;
-                disks.add(alone);
+                disks.add(diskSeconds);
                 encodings.add(encoding);
-                times.add(encoding / alone);
+                ratios.add(encoding / diskSeconds);
             }
             row("1 GiB read and 1.4 GiB written", "%.2f s", disks, "", false);
             row("1 GiB volume encoded", "%.2f s", encodings, "", false);
-            row("  ratio", "%.2f", times, "<= " + MAX_RATIO, Medians.of(times, time -> time) > MAX_RATIO);
+            row("  ratio", "%.2f", ratios, "<= " + MAX_RATIO, Medians.of(ratios, time -> time) > MAX_RATIO);
         } finally {
             disk.deleteTree(directory);
         }
@@ -146,11 +146,11 @@ public final class EcHarness {
 
     private void reads() throws IOException, InterruptedException {
         System.out.println("reading small files");
-        List<CodedReads.Rates> rates = CodedReads.measure(weed, rounds, ticker);
-        row("GET 1 KiB, regular volume", "%,.0f/s", rates.stream().map(CodedReads.Rates::plain).toList(), "", false);
-        row("GET 1 KiB, EC volume", "%,.0f/s", rates.stream().map(CodedReads.Rates::coded).toList(), "", false);
-        List<Double> shares = rates.stream().map(rate -> rate.coded() / rate.plain()).toList();
-        row("  ratio", "%.2f", shares, ">= " + CODED_READS_AT_LEAST, Medians.of(shares, share -> share) < CODED_READS_AT_LEAST);
+        List<EcReads.Rates> rates = EcReads.measure(weed, rounds, ticker);
+        row("GET 1 KiB, regular volume", "%,.0f/s", rates.stream().map(EcReads.Rates::plain).toList(), "", false);
+        row("GET 1 KiB, EC volume", "%,.0f/s", rates.stream().map(EcReads.Rates::erasureCoded).toList(), "", false);
+        List<Double> shares = rates.stream().map(rate -> rate.erasureCoded() / rate.plain()).toList();
+        row("  ratio", "%.2f", shares, ">= " + MIN_EC_READ_RATIO, Medians.of(shares, share -> share) < MIN_EC_READ_RATIO);
     }
 
     /** Returns the seconds needed to read a file once, write 1.4 times its length, and sync. */
@@ -163,7 +163,7 @@ public final class EcHarness {
                 if (source.read(window.clear(), at) < 0) break;
                 target.write(window.flip(), written);
                 written += window.limit();
-                if (written >= (at + FILE_BYTES) * WRITTEN_SHARE) continue;
+                if (written >= (at + FILE_BYTES) * WRITE_AMPLIFICATION) continue;
                 target.write(window.rewind(), written);
                 written += window.limit();
             }
@@ -174,10 +174,10 @@ public final class EcHarness {
         return seconds;
     }
 
-    private void row(String name, String format, List<Double> values, String wanted, boolean missed) {
+    private void row(String name, String format, List<Double> values, String goal, boolean missed) {
         table.row(name, text(format, Medians.of(values, value -> value)),
                 text(format, values.stream().mapToDouble(value -> value).min().orElseThrow()),
-                text(format, values.stream().mapToDouble(value -> value).max().orElseThrow()), wanted, missed ? "MISSED" : "");
+                text(format, values.stream().mapToDouble(value -> value).max().orElseThrow()), goal, missed ? "MISSED" : "");
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Callers pass formats that are not compile-time constants.

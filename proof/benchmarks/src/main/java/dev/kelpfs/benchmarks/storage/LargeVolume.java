@@ -30,7 +30,7 @@ final class LargeVolume {
     /** Keys have gaps, because the keys in between go to other volumes. */
     private static final int KEY_STEP = 7;
     /** One in this many needles is overwritten, and as many are deleted. */
-    private static final int CHANGED_SHARE = 100;
+    private static final int CHANGE_ONE_IN = 100;
 
     /** The JVM flags with which the launcher starts a volume server. */
     private static final List<String> SERVER_FLAGS = List.of(
@@ -60,7 +60,7 @@ final class LargeVolume {
             long start = ticker.nanos();
             for (int i = 1; i <= needles; i++) append(volume, i, data.putLong(0, i));
             double seconds = ticker.since(start).toNanos() / 1e9;
-            for (int i = 0; i < needles / CHANGED_SHARE; i++) {
+            for (int i = 0; i < needles / CHANGE_ONE_IN; i++) {
                 append(volume, random.nextInt(1, needles + 1), data.putLong(0, -i));
                 DeleteResult deleted =
                         volume.delete(key(random.nextInt(1, needles + 1)), Optional.empty(), Durability.PROCESS_DEATH);
@@ -98,9 +98,9 @@ final class LargeVolume {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), LargeVolume.class.getName(),
                 directory.toString(), Integer.toString(needles)));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
         if (process.waitFor() != 0) throw new IOException("failed to open the large volume");
-        return Duration.ofNanos(Long.parseLong(answer));
+        return Duration.ofNanos(Long.parseLong(output));
     }
 
     /**
@@ -126,7 +126,7 @@ final class LargeVolume {
                     throw new IllegalStateException("needle " + i + " is missing: " + found);
                 }
             }
-            if (live < needles - needles / CHANGED_SHARE) throw new IllegalStateException("only " + live + " needles are live");
+            if (live < needles - needles / CHANGE_ONE_IN) throw new IllegalStateException("only " + live + " needles are live");
             System.out.println(took.toNanos());
         }
     }

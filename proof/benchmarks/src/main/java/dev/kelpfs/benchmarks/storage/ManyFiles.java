@@ -27,7 +27,7 @@ import java.util.Optional;
 public record ManyFiles(Path directory, long files) {
     public static final int VOLUMES = 8;
     private static final int DATA_BYTES = 16;
-    private static final int DELETED_SHARE = 3;
+    private static final int DELETE_ONE_IN = 3;
 
     /** Rounds {@code files} down to a multiple of {@link #VOLUMES}. */
     public ManyFiles {
@@ -43,7 +43,7 @@ public record ManyFiles(Path directory, long files) {
     }
 
     public boolean isDeleted(long number) {
-        return number < perVolume() && number % DELETED_SHARE == 0;
+        return number < perVolume() && number % DELETE_ONE_IN == 0;
     }
 
     /** Returns the content that {@link #fill} stores for this file number. */
@@ -65,8 +65,8 @@ public record ManyFiles(Path directory, long files) {
             // Also frees the volume's index memory.
             store.store().unmount(volume(VOLUMES - 1));
             for (int i = 0; i < VOLUMES - 1; i++) {
-                for (String ending : new String[] {".dat", ".idx", ".vif"}) {
-                    Files.copy(directory.resolve(VOLUMES + ending), directory.resolve(1 + i + ending));
+                for (String extension : new String[] {".dat", ".idx", ".vif"}) {
+                    Files.copy(directory.resolve(VOLUMES + extension), directory.resolve(1 + i + extension));
                 }
             }
             MountResult first = store.store().mount(volume(0));
@@ -92,7 +92,7 @@ public record ManyFiles(Path directory, long files) {
     }
 
     private void delete(Volume volume) throws IOException {
-        for (long number = 0; number < perVolume(); number += DELETED_SHARE) {
+        for (long number = 0; number < perVolume(); number += DELETE_ONE_IN) {
             NeedleKey key = new NeedleKey(1 + number);
             DeleteResult deleted = volume.tryDelete(key, Optional.empty());
             if (deleted instanceof DeleteResult.Busy) deleted = volume.delete(key, Optional.empty(), Durability.PROCESS_DEATH);

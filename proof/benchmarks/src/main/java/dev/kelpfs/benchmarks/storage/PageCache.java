@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Evicts files from the page cache, so that they are read from disk as after a reboot. */
 public final class PageCache {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private PageCache() {}
 
@@ -20,14 +20,14 @@ public final class PageCache {
      *
      * @throws IOException if eviction fails
      */
-    public static void drop(Path directory, String ending) throws IOException, InterruptedException {
+    public static void drop(Path directory, String suffix) throws IOException, InterruptedException {
         List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
-            files = all.filter(each -> each.toString().endsWith(ending)).toList();
+            files = all.filter(each -> each.toString().endsWith(suffix)).toList();
         }
         for (Path file : files) {
             Process process = new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0", "status=none").inheritIO().start();
-            if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IOException("dd failed to evict " + file + " from the page cache");
             }
         }

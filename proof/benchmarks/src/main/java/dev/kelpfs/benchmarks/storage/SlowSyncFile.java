@@ -8,8 +8,8 @@ import java.io.IOException;
 final class SlowSyncFile extends ForwardingFile {
     private final SyncTimer timer;
 
-    SlowSyncFile(DiskFile below, SyncTimer timer) {
-        super(below);
+    SlowSyncFile(DiskFile delegate, SyncTimer timer) {
+        super(delegate);
         this.timer = timer;
     }
 

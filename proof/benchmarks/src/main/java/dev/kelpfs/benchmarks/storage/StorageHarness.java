@@ -15,11 +15,11 @@ import java.util.Locale;
 
 /** Benchmarks the storage engine in rounds and prints a results table. Aborts if any operation fails. */
 public final class StorageHarness {
-    private static final double OPEN_SECONDS_AT_MOST = 3;
-    private static final int ONE_VOLUME_AT_LEAST = 20;
-    private static final int VOLUMES_AT_LEAST = 6;
+    private static final double MAX_OPEN_SECONDS = 3;
+    private static final int MIN_SPEEDUP_ONE_VOLUME = 20;
+    private static final int MIN_SPEEDUP_MANY_VOLUMES = 6;
     /** Sync latency below which batching gains little, so no target applies. */
-    private static final double SYNC_MILLIS_THAT_COUNT = 1;
+    private static final double MIN_SYNC_MILLIS = 1;
 
     private final StorageOptions options;
     private final Ticker ticker;
@@ -39,8 +39,8 @@ public final class StorageHarness {
         StorageOptions options;
         try {
             options = StorageOptions.parse(args);
-        } catch (IllegalArgumentException wrongUse) {
-            System.err.println(wrongUse.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -80,53 +80,53 @@ public final class StorageHarness {
         List<Double> seconds = new ArrayList<>();
         large.open(options.needles());
         for (int i = 0; i < options.rounds(); i++) seconds.add(large.open(options.needles()).toNanos() / 1e9);
-        boolean asked = options.needles() == 10_000_000;
+        boolean hasTarget = options.needles() == 10_000_000;
         double median = Medians.of(seconds, second -> second);
         row(text("open, %,d needles", options.needles()), "%.2f s", seconds,
-                asked ? text("< %.0f s", OPEN_SECONDS_AT_MOST) : "", asked && median >= OPEN_SECONDS_AT_MOST);
+                hasTarget ? text("< %.0f s", MAX_OPEN_SECONDS) : "", hasTarget && median >= MAX_OPEN_SECONDS);
     }
 
     private void durable(DurableWrites writes, Duration delay) throws IOException, InterruptedException {
         String disk = delay.isZero() ? "this disk" : "with " + delay.toMillis() + " ms added per sync";
-        compare(writes, 1, delay, disk, ONE_VOLUME_AT_LEAST);
-        if (options.volumes() > 1) compare(writes, options.volumes(), delay, disk, VOLUMES_AT_LEAST);
+        compare(writes, 1, delay, disk, MIN_SPEEDUP_ONE_VOLUME);
+        if (options.volumes() > 1) compare(writes, options.volumes(), delay, disk, MIN_SPEEDUP_MANY_VOLUMES);
     }
 
-    private void compare(DurableWrites writes, int volumes, Duration delay, String disk, int atLeast)
+    private void compare(DurableWrites writes, int volumes, Duration delay, String disk, int minSpeedup)
             throws IOException, InterruptedException {
         List<DurableWrites.Rate> single = new ArrayList<>();
         List<DurableWrites.Rate> shared = new ArrayList<>();
-        List<Double> times = new ArrayList<>();
+        List<Double> speedups = new ArrayList<>();
         for (int i = 0; i < options.rounds(); i++) {
             System.out.println("durable writes, " + volumes + " volumes, " + disk + ", round " + (i + 1));
             single.add(writes.measure(volumes, volumes, delay, Duration.ofSeconds(options.seconds())));
             shared.add(writes.measure(options.writers(), volumes, delay, Duration.ofSeconds(options.seconds())));
-            times.add(shared.getLast().perSecond() / single.getLast().perSecond());
+            speedups.add(shared.getLast().perSecond() / single.getLast().perSecond());
         }
-        String where = (volumes == 1 ? "1 volume, " : volumes + " volumes, ") + disk;
-        rates("fsync, one writer per volume, " + where, single);
-        rates("fsync, " + options.writers() + " writers, " + where, shared);
-        boolean asked = Medians.of(single, DurableWrites.Rate::syncMillis) > SYNC_MILLIS_THAT_COUNT;
-        row("  speedup", "%.1f", times, asked ? ">= " + atLeast : "", asked && Medians.of(times, time -> time) < atLeast);
+        String label = (volumes == 1 ? "1 volume, " : volumes + " volumes, ") + disk;
+        rates("fsync, one writer per volume, " + label, single);
+        rates("fsync, " + options.writers() + " writers, " + label, shared);
+        boolean hasTarget = Medians.of(single, DurableWrites.Rate::syncMillis) > MIN_SYNC_MILLIS;
+        row("  speedup", "%.1f", speedups, hasTarget ? ">= " + minSpeedup : "", hasTarget && Medians.of(speedups, time -> time) < minSpeedup);
     }
 
     private void rates(String name, List<DurableWrites.Rate> rates) {
         List<Double> perSecond = rates.stream().map(DurableWrites.Rate::perSecond).toList();
-        table.row(name, text("%,.0f/s", Medians.of(perSecond, rate -> rate)), text("%,.0f/s", least(perSecond)),
-                text("%,.0f/s", most(perSecond)), "", text("%.1f", Medians.of(rates, DurableWrites.Rate::writesPerSync)),
+        table.row(name, text("%,.0f/s", Medians.of(perSecond, rate -> rate)), text("%,.0f/s", min(perSecond)),
+                text("%,.0f/s", max(perSecond)), "", text("%.1f", Medians.of(rates, DurableWrites.Rate::writesPerSync)),
                 text("%.2f", Medians.of(rates, DurableWrites.Rate::syncMillis)), "");
     }
 
-    private void row(String name, String format, List<Double> values, String wanted, boolean missed) {
-        table.row(name, text(format, Medians.of(values, value -> value)), text(format, least(values)),
-                text(format, most(values)), wanted, "", "", missed ? "MISSED" : "");
+    private void row(String name, String format, List<Double> values, String target, boolean missed) {
+        table.row(name, text(format, Medians.of(values, value -> value)), text(format, min(values)),
+                text(format, max(values)), target, "", "", missed ? "MISSED" : "");
     }
 
-    private static double least(List<Double> values) {
+    private static double min(List<Double> values) {
         return values.stream().mapToDouble(value -> value).min().orElseThrow();
     }
 
-    private static double most(List<Double> values) {
+    private static double max(List<Double> values) {
         return values.stream().mapToDouble(value -> value).max().orElseThrow();
     }
 

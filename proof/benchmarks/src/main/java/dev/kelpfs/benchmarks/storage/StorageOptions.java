@@ -22,17 +22,17 @@ record StorageOptions(
             + " [-volumes=7] [-delay-ms=2] [-dir=<parent of data directories>]";
 
     StorageOptions {
-        within("needles", needles, 1, 100_000_000);
-        within("rounds", rounds, 1, 99);
-        within("seconds", seconds, 1, 600);
-        within("writers", writers, 1, 1_000);
-        within("volumes", volumes, 1, OpenedStore.MAX_VOLUMES);
-        within("delay-ms", delay.toMillis(), 0, 1_000);
+        checkRange("needles", needles, 1, 100_000_000);
+        checkRange("rounds", rounds, 1, 99);
+        checkRange("seconds", seconds, 1, 600);
+        checkRange("writers", writers, 1, 1_000);
+        checkRange("volumes", volumes, 1, OpenedStore.MAX_VOLUMES);
+        checkRange("delay-ms", delay.toMillis(), 0, 1_000);
     }
 
-    private static void within(String name, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException("-" + name + " must be between " + least + " and " + most + ", got " + value);
+    private static void checkRange(String name, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException("-" + name + " must be between " + min + " and " + max + ", got " + value);
         }
     }
 
@@ -42,31 +42,31 @@ record StorageOptions(
      * @throws IllegalArgumentException if an argument is invalid; the message gives the reason
      */
     static StorageOptions parse(String... arguments) {
-        Map<String, String> given = new HashMap<>();
+        Map<String, String> flags = new HashMap<>();
         for (String argument : arguments) {
             String[] parts = argument.replaceFirst("^--?", "").split("=", 2);
-            if (!argument.startsWith("-") || parts.length < 2) throw unreadable(argument);
-            given.put(parts[0], parts[1]);
+            if (!argument.startsWith("-") || parts.length < 2) throw invalidArgument(argument);
+            flags.put(parts[0], parts[1]);
         }
         StorageOptions options = new StorageOptions(
-                number(given, "needles", 10_000_000),
-                number(given, "rounds", 5),
-                number(given, "seconds", 2),
-                number(given, "writers", 64),
-                number(given, "volumes", 7),
-                Duration.ofMillis(number(given, "delay-ms", 2)),
-                Path.of(take(given, "dir", System.getProperty("java.io.tmpdir"))));
-        if (!given.isEmpty()) throw unreadable("-" + given.keySet().iterator().next());
+                number(flags, "needles", 10_000_000),
+                number(flags, "rounds", 5),
+                number(flags, "seconds", 2),
+                number(flags, "writers", 64),
+                number(flags, "volumes", 7),
+                Duration.ofMillis(number(flags, "delay-ms", 2)),
+                Path.of(take(flags, "dir", System.getProperty("java.io.tmpdir"))));
+        if (!flags.isEmpty()) throw invalidArgument("-" + flags.keySet().iterator().next());
         return options;
     }
 
-    private static String take(Map<String, String> given, String name, String defaultValue) {
-        String text = given.remove(name);
+    private static String take(Map<String, String> flags, String name, String defaultValue) {
+        String text = flags.remove(name);
         return text == null ? defaultValue : text;
     }
 
-    private static int number(Map<String, String> given, String name, int defaultValue) {
-        String text = take(given, name, Integer.toString(defaultValue));
+    private static int number(Map<String, String> flags, String name, int defaultValue) {
+        String text = take(flags, name, Integer.toString(defaultValue));
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
@@ -74,7 +74,7 @@ record StorageOptions(
         }
     }
 
-    private static IllegalArgumentException unreadable(String argument) {
+    private static IllegalArgumentException invalidArgument(String argument) {
         return new IllegalArgumentException("invalid argument \"" + argument + "\"\n" + USAGE);
     }
 }

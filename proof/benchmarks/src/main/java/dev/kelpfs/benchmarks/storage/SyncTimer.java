@@ -34,7 +34,7 @@ final class SyncTimer {
         nanos.add(ticker.nanos() - start);
     }
 
-    void forget() {
+    void reset() {
         syncs.reset();
         nanos.reset();
     }

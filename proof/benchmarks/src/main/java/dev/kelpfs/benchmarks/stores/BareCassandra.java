@@ -29,18 +29,18 @@ final class BareCassandra implements BareClient {
     }
 
     @Override
-    public void insert(Kept... rows) {
+    public void insert(EntryRow... rows) {
         if (rows.length == 1) {
             session.execute(bound(rows[0]));
             return;
         }
         // A logged batch is the only way for Cassandra to write several partitions atomically.
         BatchStatementBuilder all = BatchStatement.builder(BatchType.LOGGED);
-        for (Kept row : rows) all.addStatement(bound(row));
+        for (EntryRow row : rows) all.addStatement(bound(row));
         session.execute(all.build());
     }
 
-    private BoundStatement bound(Kept row) {
+    private BoundStatement bound(EntryRow row) {
         return insert.bind((long) row.directory().hashCode(), row.directory(), row.name(), ByteBuffer.wrap(row.value()));
     }
 
@@ -51,8 +51,8 @@ final class BareCassandra implements BareClient {
     }
 
     @Override
-    public int list(String directory, String from, int most) {
-        return session.execute(list.bind((long) directory.hashCode(), directory, from, most)).all().size();
+    public int list(String directory, String from, int limit) {
+        return session.execute(list.bind((long) directory.hashCode(), directory, from, limit)).all().size();
     }
 
     @Override

@@ -5,16 +5,16 @@ import java.sql.SQLException;
 /** A raw database client that stores and finds entries with the simplest possible statements. Not thread-safe. */
 interface BareClient extends AutoCloseable {
     /** A stored row. */
-    record Kept(String directory, String name, byte[] value) {}
+    record EntryRow(String directory, String name, byte[] value) {}
 
     /** Inserts new rows atomically, in one round trip. */
-    void insert(Kept... rows) throws Exception;
+    void insert(EntryRow... rows) throws Exception;
 
     /** Reads a value and returns its size. */
     int find(String directory, String name) throws Exception;
 
     /** Reads a page of names with their values, and returns how many were read. */
-    int list(String directory, String from, int most) throws Exception;
+    int list(String directory, String from, int limit) throws Exception;
 
     @Override
     void close() throws SQLException;

@@ -22,11 +22,11 @@ final class BareRedis implements BareClient {
     }
 
     @Override
-    public void insert(Kept... rows) {
+    public void insert(EntryRow... rows) {
         // The driver's transaction API waits for a response before committing; this takes a single round trip.
         try (Pipeline all = redis.pipelined()) {
             if (rows.length > 1) all.sendCommand(new CommandArguments(Command.MULTI));
-            for (Kept row : rows) {
+            for (EntryRow row : rows) {
                 all.set(path(row.directory(), row.name()), row.value());
                 all.zadd(names(row.directory()), 0, row.name().getBytes(UTF_8));
             }
@@ -41,8 +41,8 @@ final class BareRedis implements BareClient {
     }
 
     @Override
-    public int list(String directory, String from, int most) {
-        List<byte[]> found = redis.zrangeByLex(names(directory), ("(" + from).getBytes(UTF_8), LAST, 0, most);
+    public int list(String directory, String from, int limit) {
+        List<byte[]> found = redis.zrangeByLex(names(directory), ("(" + from).getBytes(UTF_8), LAST, 0, limit);
         List<byte[]> paths = new ArrayList<>();
         for (byte[] name : found) paths.add(path(directory, new String(name, UTF_8)));
         return redis.mget(paths.toArray(byte[][]::new)).size();

@@ -29,19 +29,19 @@ final class BareSql implements BareClient {
                 "SELECT name, meta FROM filemeta WHERE dirhash = ? AND name > ? AND directory = ? ORDER BY name LIMIT ?");
     }
 
-    private static void place(PreparedStatement statement, int first, String directory, String name) throws SQLException {
+    private static void bindKey(PreparedStatement statement, int first, String directory, String name) throws SQLException {
         statement.setLong(first, directory.hashCode());
         statement.setString(first + 1, name);
         statement.setString(first + 2, directory);
     }
 
     @Override
-    public void insert(Kept... rows) throws SQLException {
+    public void insert(EntryRow... rows) throws SQLException {
         // A single statement is an implicit transaction.
         PreparedStatement statement = rows.length == 1 ? insert : insertTwo;
         int next = 1;
-        for (Kept row : rows) {
-            place(statement, next, row.directory(), row.name());
+        for (EntryRow row : rows) {
+            bindKey(statement, next, row.directory(), row.name());
             statement.setBytes(next + 3, row.value());
             next += 4;
         }
@@ -50,7 +50,7 @@ final class BareSql implements BareClient {
 
     @Override
     public int find(String directory, String name) throws SQLException {
-        place(find, 1, directory, name);
+        bindKey(find, 1, directory, name);
         try (ResultSet rows = find.executeQuery()) {
             if (!rows.next()) throw new SQLException("no row " + directory + "/" + name);
             return rows.getBytes(1).length;
@@ -58,9 +58,9 @@ final class BareSql implements BareClient {
     }
 
     @Override
-    public int list(String directory, String from, int most) throws SQLException {
-        place(list, 1, directory, from);
-        list.setInt(4, most);
+    public int list(String directory, String from, int limit) throws SQLException {
+        bindKey(list, 1, directory, from);
+        list.setInt(4, limit);
         int count = 0;
         try (ResultSet rows = list.executeQuery()) {
             while (rows.next()) count += rows.getString(1).isEmpty() || rows.getBytes(2).length == 0 ? 0 : 1;

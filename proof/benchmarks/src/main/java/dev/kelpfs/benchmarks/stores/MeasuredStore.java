@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.stores;
 
-import dev.kelpfs.benchmarks.stores.BareClient.Kept;
+import dev.kelpfs.benchmarks.stores.BareClient.EntryRow;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.entry.EntryCodec;
@@ -100,14 +100,14 @@ final class MeasuredStore implements AutoCloseable {
         return load.run(bareInserted, (client, number) -> bare.get(client).insert(entry(client, number)));
     }
 
-    private Kept entry(int client, int number) {
-        return new Kept("/bare-" + client, name(number), value);
+    private EntryRow entry(int client, int number) {
+        return new EntryRow("/bare-" + client, name(number), value);
     }
 
     /** Measures the raw driver with the same rows as the filer. */
     Rates bare(StoreLoad load) throws Exception {
         double inserts = load.run(bareInserted, (client, number) -> bare.get(client).insert(entry(client, number),
-                new Kept("bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
+                new EntryRow("bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
         double finds = load.run(new int[bare.size()], (client, number) -> {
             int size = bare.get(client).find("/bare-" + client, name(number % bareInserted[client]));
             if (size != value.length) throw new IOException("value has " + size + " bytes, expected " + value.length);

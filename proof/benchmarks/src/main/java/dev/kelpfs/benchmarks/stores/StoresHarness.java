@@ -25,7 +25,7 @@ import org.opentest4j.TestAbortedException;
  * a results table.
  */
 public final class StoresHarness {
-    private static final double LEAST_SHARE = 0.8;
+    private static final double MIN_RATIO = 0.8;
     private static final String KEYSPACE = "names";
     private static final Duration WARM_UP = Duration.ofSeconds(10);
 
@@ -45,8 +45,8 @@ public final class StoresHarness {
         StoresOptions options;
         try {
             options = StoresOptions.parse(args);
-        } catch (IllegalArgumentException wrong) {
-            System.err.println(wrong.getMessage());
+        } catch (IllegalArgumentException usageError) {
+            System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
@@ -125,28 +125,28 @@ public final class StoresHarness {
             for (int round = 0; round <= options.rounds(); round++) {
                 MeasuredStore.Rates one = store.filer(load);
                 MeasuredStore.Rates other = store.bare(load);
-                double alone = store.bareEntries(load);
+                double withoutEvents = store.bareEntries(load);
                 System.out.printf(Locale.ROOT,
-                        "%s round %d: filer %s, driver %s, without events %.0f%n", database, round, one, other, alone);
+                        "%s round %d: filer %s, driver %s, without events %.0f%n", database, round, one, other, withoutEvents);
                 if (round == 0) continue;
-                entries.add(alone);
+                entries.add(withoutEvents);
                 filer.add(one);
                 driver.add(other);
             }
         }
         row(database + ": creates, with events", filer, driver, MeasuredStore.Rates::inserts);
         double created = Medians.of(filer, MeasuredStore.Rates::inserts);
-        double alone = Medians.of(entries, Double::doubleValue);
-        table.row(database + ": creates, driver without events", rate(created), rate(alone), share(created, alone), "");
+        double withoutEvents = Medians.of(entries, Double::doubleValue);
+        table.row(database + ": creates, driver without events", rate(created), rate(withoutEvents), share(created, withoutEvents), "");
         row(database + ": lookups", filer, driver, MeasuredStore.Rates::finds);
         row(database + ": listings of 100 entries", filer, driver, MeasuredStore.Rates::listings);
     }
 
     private void row(
-            String what, List<MeasuredStore.Rates> filer, List<MeasuredStore.Rates> driver, ToDoubleFunction<MeasuredStore.Rates> rate) {
+            String label, List<MeasuredStore.Rates> filer, List<MeasuredStore.Rates> driver, ToDoubleFunction<MeasuredStore.Rates> rate) {
         double one = Medians.of(filer, rate);
         double other = Medians.of(driver, rate);
-        table.row(what, rate(one), rate(other), share(one, other), "80 %" + (one < LEAST_SHARE * other ? " MISSED" : ""));
+        table.row(label, rate(one), rate(other), share(one, other), "80 %" + (one < MIN_RATIO * other ? " MISSED" : ""));
     }
 
     private static String rate(double calls) {

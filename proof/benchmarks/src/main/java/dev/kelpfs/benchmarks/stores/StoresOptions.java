@@ -37,8 +37,8 @@ record StoresOptions(List<String> databases, int clients, int rounds, Duration d
         throw new IllegalArgumentException("-only must be a subset of " + ALL + ", got " + databases + "\n" + USAGE);
     }
 
-    private static int number(String argument, String value, int most) {
-        if (value.matches("[0-9]{1,4}") && Integer.parseInt(value) >= 1 && Integer.parseInt(value) <= most) return Integer.parseInt(value);
-        throw new IllegalArgumentException("expected a number between 1 and " + most + " in " + argument + "\n" + USAGE);
+    private static int number(String argument, String value, int max) {
+        if (value.matches("[0-9]{1,4}") && Integer.parseInt(value) >= 1 && Integer.parseInt(value) <= max) return Integer.parseInt(value);
+        throw new IllegalArgumentException("expected a number between 1 and " + max + " in " + argument + "\n" + USAGE);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ReportTest {
     @Test
-    void showsMediansSharesAndWhatWasMissed() {
+    void showsMediansRatiosAndMissedGoals() {
         Map<LoadKind, List<Sample>> samples = new EnumMap<>(LoadKind.class);
         for (LoadKind kind : LoadKind.values()) samples.put(kind, List.of(sample(600, 0), sample(50, 0), sample(700, 0)));
         samples.put(LoadKind.CEILING, List.of(sample(1000, 0), sample(10, 0), sample(2000, 0)));
@@ -33,13 +33,13 @@ class ReportTest {
     }
 
     @Test
-    void medianIsTheMiddle() {
+    void computesMedian() {
         assertThat(Medians.of(List.of(3.0, 1.0, 2.0), d -> d)).isEqualTo(2);
         assertThat(Medians.of(List.of(4.0, 1.0, 2.0, 3.0), d -> d)).isEqualTo(2.5);
     }
 
     @Test
-    void optionsAreReadOrRefusedWithTheUsage() {
+    void parsesOrRejectsOptions() {
         HarnessOptions options = HarnessOptions.parse("-rounds=3", "--seconds=1", "-load=own");
         assertThat(options.rounds()).isEqualTo(3);
         assertThat(options.seconds()).isEqualTo(1);

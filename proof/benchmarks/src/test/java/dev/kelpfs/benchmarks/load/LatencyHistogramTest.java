@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class LatencyHistogramTest {
     @Test
-    void percentilesAgreeWithASortedListToWithinOneIn64() {
+    void percentilesAreAccurateToOneIn64() {
         SplittableRandom random = Seed.announced("LatencyHistogramTest").random();
         LatencyHistogram first = new LatencyHistogram();
         LatencyHistogram second = new LatencyHistogram();
@@ -28,7 +28,7 @@ class LatencyHistogramTest {
     }
 
     @Test
-    void knowsItsLimits() {
+    void handlesExtremeValues() {
         LatencyHistogram histogram = new LatencyHistogram();
         assertThat(histogram.percentile(0.5)).isZero();
         histogram.record(-5);

@@ -29,31 +29,31 @@ class LoadGeneratorTest {
     private static final InetSocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     @Test
-    void ownGeneratorGetsAnswersOnAllConnections(TestDirectory directory) throws Exception {
-        shortLoad(new OwnLoad(Ticker.system()), directory, Duration.ofMillis(200));
+    void builtInGeneratorGetsResponses(TestDirectory directory) throws Exception {
+        shortLoad(new BuiltInLoad(Ticker.system()), directory, Duration.ofMillis(200));
     }
 
     @Test
-    void wrkDoesWhereItIsInstalled(TestDirectory directory) throws Exception {
+    void wrkGetsResponsesIfInstalled(TestDirectory directory) throws Exception {
         Optional<WrkLoad> wrk = WrkLoad.find(directory.path());
         assumeThat(wrk).as("wrk is not installed: apt-get install wrk").isPresent();
         shortLoad(wrk.orElseThrow(), directory, Duration.ofSeconds(1));
     }
 
     @Test
-    void anUnreachableServerIsAnErrorNotAZero(TestDirectory directory) throws Exception {
+    void unreachableServerFailsInsteadOfReportingZero(TestDirectory directory) throws Exception {
         InetSocketAddress gone;
         try (CeilingServer server = CeilingServer.start(ANY, 1)) {
             gone = server.address();
         }
         Workload workload = Workload.get(gone, targets(directory));
-        assertThatThrownBy(() -> new OwnLoad(Ticker.system()).run(workload, 2, Duration.ofMillis(50)))
+        assertThatThrownBy(() -> new BuiltInLoad(Ticker.system()).run(workload, 2, Duration.ofMillis(50)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("load run against");
     }
 
     @Test
-    void sequentialTargetsAreUsedOnceBeforeAnyIsUsedTwice(TestDirectory directory) throws Exception {
+    void usesAllSequentialTargetsBeforeRepeating(TestDirectory directory) throws Exception {
         Path file = Files.write(directory.resolve("many"), List.of("/1", "/2", "/3", "/4", "/5"));
         Workload workload = new Workload(ANY, "POST", file, Workload.Order.SEQUENTIAL, List.of(), new byte[] {1});
         Targets targets = Targets.read(workload);
@@ -68,7 +68,7 @@ class LoadGeneratorTest {
     }
 
     @Test
-    void readsWhatTheScriptPrints() throws IOException {
+    void parsesWrkScriptOutput() throws IOException {
         LoadResult result = WrkLoad.parse("Running 1s test\n  2 threads\nkelp-load 1000 3 2000000 640 5100\n");
         assertThat(result).isEqualTo(new LoadResult(1000, 3, Duration.ofSeconds(2), 640_000, 5_100_000));
         assertThat(result.perSecond()).isEqualTo(500);
@@ -82,7 +82,7 @@ class LoadGeneratorTest {
                     Workload.get(server.address(), targets(directory)),
                     new Workload(server.address(), "POST", targets(directory), Workload.Order.SEQUENTIAL,
                             List.of("Content-Type: text/plain"), new byte[3000]))) {
-                LoadResult result = Await.value("a load run with responses", Await.LONGEST, () -> Optional
+                LoadResult result = Await.value("a load run with responses", Await.MAX_TIMEOUT, () -> Optional
                         .of(generator.run(workload, 5, duration)).filter(load -> load.requests() >= 5 || load.failures() > 0));
                 assertThat(result.failures()).as(generator.describe()).isZero();
                 assertThat(result.p99Nanos()).isGreaterThanOrEqualTo(result.p50Nanos()).isPositive();

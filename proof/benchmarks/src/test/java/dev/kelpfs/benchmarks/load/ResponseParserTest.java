@@ -11,13 +11,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResponseParserTest {
-    private static final String ANSWERS = "HTTP/1.1 200 OK\r\nx: 1\r\nCONTENT-length: 5\r\n\r\nab\r\n\n"
+    private static final String RESPONSES = "HTTP/1.1 200 OK\r\nx: 1\r\nCONTENT-length: 5\r\n\r\nab\r\n\n"
             + "HTTP/1.1 204 No Content\r\n\r\n"
             + "HTTP/1.1 500 Oops\r\ncontent-length:  0\r\n\r\n";
 
     @Test
-    void findsEveryAnswerHoweverTheBytesAreCut() throws IOException {
-        byte[] bytes = ANSWERS.getBytes(StandardCharsets.US_ASCII);
+    void parsesResponsesAcrossAnyFragmentation() throws IOException {
+        byte[] bytes = RESPONSES.getBytes(StandardCharsets.US_ASCII);
         for (int piece = 1; piece <= bytes.length; piece++) {
             ResponseParser parser = new ResponseParser();
             List<Integer> statuses = new ArrayList<>();
@@ -33,7 +33,7 @@ class ResponseParserTest {
     }
 
     @Test
-    void refusesWhatItCannotMeasure() {
+    void rejectsUnsupportedResponses() {
         for (String bad : List.of("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", "SSH-2.0-OpenSSH_9\r\n\r\n")) {
             assertThatThrownBy(() -> new ResponseParser().accept(ByteBuffer.wrap(bad.getBytes(StandardCharsets.US_ASCII))))
                     .isInstanceOf(IOException.class);

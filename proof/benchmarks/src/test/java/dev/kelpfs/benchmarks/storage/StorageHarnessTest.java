@@ -46,7 +46,7 @@ class StorageHarnessTest {
     }
 
     @Test
-    void saysWhatItCannotRead() {
+    void reportsInvalidOptions() {
         assertThatThrownBy(() -> StorageOptions.parse("-needels=5"))
                 .hasMessageContaining("needels").hasMessageContaining("usage");
         assertThatThrownBy(() -> StorageOptions.parse("-rounds=0")).hasMessageContaining("between 1 and 99");

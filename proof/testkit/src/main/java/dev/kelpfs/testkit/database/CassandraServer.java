@@ -111,8 +111,8 @@ public final class CassandraServer implements DatabaseServer {
 
     private static Optional<Path> java17() throws IOException {
         List<Path> homes = new ArrayList<>();
-        String named = System.getenv("JAVA17_HOME");
-        if (named != null) homes.add(Path.of(named));
+        String configured = System.getenv("JAVA17_HOME");
+        if (configured != null) homes.add(Path.of(configured));
         if (Files.isDirectory(Path.of("/usr/lib/jvm"))) {
             try (Stream<Path> all = Files.list(Path.of("/usr/lib/jvm"))) {
                 all.forEach(homes::add);
@@ -144,7 +144,7 @@ public final class CassandraServer implements DatabaseServer {
         ManagedProcess started = ManagedProcess.start(plan);
         for (int minute = 1;; minute++) {
             try {
-                started.awaitUntil("Cassandra accepts connections", Await.LONGEST, () -> {
+                started.awaitUntil("Cassandra accepts connections", Await.MAX_TIMEOUT, () -> {
                     try (Socket socket = new Socket("127.0.0.1", clients.http())) {
                         return socket.isConnected();
                     }

@@ -22,10 +22,10 @@ public interface DatabaseServer extends AutoCloseable {
     void close();
 
     /** Finds an installed executable by name. */
-    static Optional<Path> program(String name) {
+    static Optional<Path> executable(String name) {
         for (String directory : (System.getenv("PATH") + ":/usr/sbin:/usr/local/bin").split(":")) {
-            Path program = Path.of(directory, name);
-            if (Files.isExecutable(program)) return Optional.of(program);
+            Path executable = Path.of(directory, name);
+            if (Files.isExecutable(executable)) return Optional.of(executable);
         }
         return Optional.empty();
     }

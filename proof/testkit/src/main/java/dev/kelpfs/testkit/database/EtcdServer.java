@@ -28,7 +28,7 @@ public final class EtcdServer implements DatabaseServer {
 
     /** Starts the server. Skips the test if etcd is not installed. */
     public static EtcdServer start(Path directory) throws InterruptedException {
-        Path program = DatabaseServer.program("etcd").orElseGet(() -> {
+        Path executable = DatabaseServer.executable("etcd").orElseGet(() -> {
             String reason = "skipping etcd tests: etcd is not installed (Debian: apt install etcd-server)";
             // Maven reports nothing when a whole class is skipped.
             System.out.println(reason);
@@ -38,7 +38,7 @@ public final class EtcdServer implements DatabaseServer {
         String clients = "http://127.0.0.1:" + ports.http();
         String members = "http://127.0.0.1:" + ports.grpc();
         return new EtcdServer(ports, ProcessPlan.of("etcd", directory, List.of(
-                program.toString(), "--data-dir", directory.resolve("data").toString(), "--max-request-bytes", "10485760",
+                executable.toString(), "--data-dir", directory.resolve("data").toString(), "--max-request-bytes", "10485760",
                 "--listen-client-urls", clients, "--advertise-client-urls", clients,
                 "--listen-peer-urls", members, "--initial-advertise-peer-urls", members, "--initial-cluster", "default=" + members)));
     }

@@ -57,7 +57,7 @@ public abstract class FilerStoreContract {
     }
 
     @Test
-    void keepsNamesOfEveryKindApart() throws IOException {
+    void distinguishesDifficultNames() throws IOException {
         List<RowChange> puts = new ArrayList<>();
         for (String name : DIFFICULT_NAMES) {
             puts.add(put("/n", name, name));
@@ -102,7 +102,7 @@ public abstract class FilerStoreContract {
     }
 
     @Test
-    void keepsTheLastStateOfARow() throws IOException {
+    void lastWriteWins() throws IOException {
         store.write(List.of(put("/", "a", "1"), put("/a", "b", "1"), put("kelp.events", "1", "1")));
         store.write(List.of(put("/", "a", "2"), new RowChange.Delete("/a", "b"), new RowChange.Delete("/a", "none")));
         store.write(List.of());
@@ -126,7 +126,7 @@ public abstract class FilerStoreContract {
     }
 
     @Test
-    void keepsValuesByKey() throws IOException {
+    void storesValuesByKey() throws IOException {
         List<byte[]> keys = List.of(
                 "filer.store.id".getBytes(UTF_8), "filer.store.ie".getBytes(UTF_8), new byte[] {1},
                 new byte[] {0, (byte) 0xff, 1, 2, 3, 4, 5, 6, 7, (byte) 0x80, 0});
@@ -145,7 +145,7 @@ public abstract class FilerStoreContract {
     }
 
     @Test
-    void keepsLargeValuesAndLongTimes() throws IOException {
+    void storesLargeValuesAndLongTtls() throws IOException {
         byte[] large = new byte[LARGE_BYTES];
         new Random(1).nextBytes(large);
         store.write(List.of(
@@ -157,7 +157,7 @@ public abstract class FilerStoreContract {
     }
 
     @Test
-    void findsEverythingWhenItIsOpenedAgain() throws Exception {
+    void persistsAcrossReopen() throws Exception {
         store.write(List.of(put("/a", "f", "1"), new RowChange.PutValue(new byte[] {7, 7}, new byte[] {1})));
         store.sync();
         store.close();
@@ -172,9 +172,9 @@ public abstract class FilerStoreContract {
      * in the second.
      */
     @Test
-    void showsChangesAsAWholeWhileManyRead() throws Exception {
-        assertTrue(store.mostTogether() >= 1);
-        boolean isWhole = store.mostTogether() >= 2;
+    void writesAreAtomicUnderConcurrentReads() throws Exception {
+        assertTrue(store.maxAtomicChanges() >= 1);
+        boolean isAtomic = store.maxAtomicChanges() >= 2;
         store.write(List.of(put("/c", "z", "0"), put("/c", "a", "0")));
         AtomicBoolean done = new AtomicBoolean();
         try (ExecutorService threads = Executors.newFixedThreadPool(READERS)) {
@@ -184,7 +184,7 @@ public abstract class FilerStoreContract {
                     while (!done.get()) {
                         int first = Integer.parseInt(text("/c", "z").orElseThrow());
                         int second = Integer.parseInt(text("/c", "a").orElseThrow());
-                        assertTrue(!isWhole || second >= first, "row a was " + second + " after row z was " + first);
+                        assertTrue(!isAtomic || second >= first, "row a was " + second + " after row z was " + first);
                         assertEquals(2, names("/c", "", false, 10).size());
                     }
                     return null;
@@ -210,7 +210,7 @@ public abstract class FilerStoreContract {
         return store.find(directory, name).map(value -> new String(value, UTF_8));
     }
 
-    private List<String> names(String directory, String from, boolean inclusive, int most) throws IOException {
-        return store.list(directory, from, inclusive, most).stream().map(Row::name).toList();
+    private List<String> names(String directory, String from, boolean inclusive, int limit) throws IOException {
+        return store.list(directory, from, inclusive, limit).stream().map(Row::name).toList();
     }
 }

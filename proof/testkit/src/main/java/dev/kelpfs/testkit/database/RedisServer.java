@@ -32,7 +32,7 @@ public final class RedisServer implements DatabaseServer {
      */
     public static RedisServer start(Path directory, String... options) throws InterruptedException {
         return new RedisServer(PortPair.reserve(), ProcessPlan.of("redis", directory, List.of(
-                program().toString(), "--dir", directory.toString(), "--save", "", "--appendonly", "yes", "--appendfsync", "always"))
+                executable().toString(), "--dir", directory.toString(), "--save", "", "--appendonly", "yes", "--appendfsync", "always"))
                 .withArguments(options));
     }
 
@@ -44,11 +44,11 @@ public final class RedisServer implements DatabaseServer {
     public static RedisServer sentinel(Path configuration) throws InterruptedException {
         Path directory = requireNonNull(configuration.toAbsolutePath().getParent());
         return new RedisServer(PortPair.reserve(), ProcessPlan.of("sentinel", directory, List.of(
-                program().toString(), configuration.toString(), "--sentinel")));
+                executable().toString(), configuration.toString(), "--sentinel")));
     }
 
-    private static Path program() {
-        return DatabaseServer.program("redis-server").or(() -> DatabaseServer.program("valkey-server")).orElseGet(() -> {
+    private static Path executable() {
+        return DatabaseServer.executable("redis-server").or(() -> DatabaseServer.executable("valkey-server")).orElseGet(() -> {
             String reason = "skipping Redis tests: redis-server is not installed (Debian: apt install redis-server)";
             // Maven reports nothing when a whole class is skipped.
             System.out.println(reason);

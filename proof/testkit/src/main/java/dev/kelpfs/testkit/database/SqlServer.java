@@ -69,14 +69,14 @@ public final class SqlServer implements DatabaseServer {
      * @param options additional command-line options
      */
     public static SqlServer mariadb(Path directory, String... options) throws IOException, InterruptedException {
-        Path program = DatabaseServer.program("mariadbd").orElse(null);
-        if (program == null) skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
+        Path executable = DatabaseServer.executable("mariadbd").orElse(null);
+        if (executable == null) skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
         PortPair port = PortPair.reserve();
         String user = System.getProperty("user.name");
         run(directory, List.of("mariadb-install-db", "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
                 "--auth-root-authentication-method=normal", "--skip-test-db"));
         return new SqlServer(port, "mysql2", "root", ProcessPlan.of("mariadb", directory, List.of(
-                requireNonNull(program).toString(), "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
+                requireNonNull(executable).toString(), "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
                 "--port=" + port.http(), "--bind-address=127.0.0.1", "--socket=" + directory.resolve("socket")))
                 .withArguments(options));
     }
@@ -138,18 +138,18 @@ public final class SqlServer implements DatabaseServer {
      * exited.
      */
     private ManagedProcess start() throws InterruptedException {
-        for (int tries = 1; tries < MAX_STARTS; tries++) {
+        for (int attempt = 1; attempt < MAX_STARTS; attempt++) {
             ManagedProcess started = ManagedProcess.start(plan);
-            started.awaitUntil("the server responds or exits", Await.LONGEST, () -> !started.isAlive() || answers());
+            started.awaitUntil("the server responds or exits", Await.MAX_TIMEOUT, () -> !started.isAlive() || isResponsive());
             if (started.isAlive()) return started;
             started.close();
         }
         ManagedProcess last = ManagedProcess.start(plan);
-        last.awaitUntil("the server responds", Await.LONGEST, this::answers);
+        last.awaitUntil("the server responds", Await.MAX_TIMEOUT, this::isResponsive);
         return last;
     }
 
-    private boolean answers() throws SQLException {
+    private boolean isResponsive() throws SQLException {
         try (Connection connection = connect("")) {
             return connection.isValid(5);
         }

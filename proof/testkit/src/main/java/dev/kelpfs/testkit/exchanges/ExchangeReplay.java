@@ -28,10 +28,10 @@ import java.util.stream.StreamSupport;
 public final class ExchangeReplay {
     private static final Pattern NAME = Pattern.compile("\\$\\{(\\w+)}");
     private static final String BOUNDARY = "replayed-form";
-    private static final long PAUSE_MILLIS = 50;
+    private static final long RETRY_DELAY_MILLIS = 50;
 
     private final Map<String, Endpoint> servers;
-    private final Map<String, String> names = new HashMap<>();
+    private final Map<String, String> variables = new HashMap<>();
 
     /** Invokes methods of one gRPC service. */
     @FunctionalInterface
@@ -70,7 +70,7 @@ public final class ExchangeReplay {
 
     ExchangeReplay(Map<String, Endpoint> servers, String run) {
         this.servers = servers;
-        names.put("run", run);
+        variables.put("run", run);
     }
 
     /**
@@ -84,8 +84,8 @@ public final class ExchangeReplay {
             number++;
             try {
                 play(JsonParser.parseString(fill(step.toString())).getAsJsonObject(), Ticker.system());
-            } catch (AssertionError | IOException differs) {
-                throw new AssertionError("step " + number + ", " + differs.getMessage(), differs);
+            } catch (AssertionError | IOException mismatch) {
+                throw new AssertionError("step " + number + ", " + mismatch.getMessage(), mismatch);
             }
         }
     }
@@ -96,9 +96,9 @@ public final class ExchangeReplay {
             try {
                 playOnce(step);
                 return;
-            } catch (AssertionError | IOException differs) {
-                if (ticker.since(startNanos).toMillis() >= limitMillis) throw differs;
-                Thread.sleep(PAUSE_MILLIS);
+            } catch (AssertionError | IOException mismatch) {
+                if (ticker.since(startNanos).toMillis() >= limitMillis) throw mismatch;
+                Thread.sleep(RETRY_DELAY_MILLIS);
             }
         }
     }
@@ -119,10 +119,10 @@ public final class ExchangeReplay {
     private void call(Endpoint server, JsonObject step, JsonObject expected) throws Exception {
         String method = step.get("rpc").getAsString();
         JsonElement message = step.has("message") ? step.get("message") : new JsonObject();
-        JsonElement answer;
+        JsonElement response;
         try {
             int take = step.has("take") ? step.get("take").getAsInt() : Integer.MAX_VALUE;
-            answer = server.rpc.call(method.substring(method.indexOf('/') + 1), message, take);
+            response = server.rpc.call(method.substring(method.indexOf('/') + 1), message, take);
         } catch (CallFailed failed) {
             String text = String.valueOf(failed.getMessage());
             if (!expected.has("error")) throw new AssertionError(method + ": " + text);
@@ -130,9 +130,9 @@ public final class ExchangeReplay {
             else if (!text.startsWith(expected.get("error").getAsString() + ":")) throw new AssertionError(method + ": " + text);
             return;
         }
-        if (expected.has("error")) throw new AssertionError(method + ": expected an error, got " + answer);
-        if (expected.has("json")) JsonExpectation.check(expected.get("json"), answer, method);
-        save(step, answer, Map.of());
+        if (expected.has("error")) throw new AssertionError(method + ": expected an error, got " + response);
+        if (expected.has("json")) JsonExpectation.check(expected.get("json"), response, method);
+        save(step, response, Map.of());
     }
 
     private void request(Endpoint server, JsonObject step, JsonObject expected) throws IOException {
@@ -143,41 +143,41 @@ public final class ExchangeReplay {
         }
         if (step.has("form")) headers.putIfAbsent("Content-Type", "multipart/form-data; boundary=" + BOUNDARY);
         byte[] body = step.has("form") ? form(step.getAsJsonObject("form")) : body(step);
-        RawResponse answer = RawHttpClient.send(server.http, line[0], line[1], headers, body);
-        String text = answer.text();
-        String at = line[0] + " " + line[1];
-        if (expected.has("status")) checkStatus(expected.get("status"), answer, at + ": " + text);
-        if (expected.has("headers")) checkHeaders(expected.getAsJsonObject("headers"), answer, at);
-        checkBody(expected, answer, at);
-        if (expected.has("json")) JsonExpectation.check(expected.get("json"), JsonParser.parseString(text), at);
-        if (step.has("save")) save(step, text.startsWith("{") ? JsonParser.parseString(text) : new JsonObject(), answer.headers());
+        RawResponse response = RawHttpClient.send(server.http, line[0], line[1], headers, body);
+        String text = response.text();
+        String context = line[0] + " " + line[1];
+        if (expected.has("status")) checkStatus(expected.get("status"), response, context + ": " + text);
+        if (expected.has("headers")) checkHeaders(expected.getAsJsonObject("headers"), response, context);
+        checkBody(expected, response, context);
+        if (expected.has("json")) JsonExpectation.check(expected.get("json"), JsonParser.parseString(text), context);
+        if (step.has("save")) save(step, text.startsWith("{") ? JsonParser.parseString(text) : new JsonObject(), response.headers());
     }
 
-    private static void checkBody(JsonObject expected, RawResponse answer, String at) {
-        boolean fits = (!expected.has("text") || answer.text().equals(expected.get("text").getAsString()))
-                && (!expected.has("base64") || Arrays.equals(answer.body(), bytes(expected)))
-                && (!expected.has("length") || answer.body().length == expected.get("length").getAsInt());
-        if (!fits) throw new AssertionError(at + ": unexpected body of " + answer.body().length + " bytes: " + answer.text());
-        if (expected.has("matches")) JsonExpectation.matches(expected.get("matches").getAsString(), answer.text(), at);
+    private static void checkBody(JsonObject expected, RawResponse response, String context) {
+        boolean isMatch = (!expected.has("text") || response.text().equals(expected.get("text").getAsString()))
+                && (!expected.has("base64") || Arrays.equals(response.body(), bytes(expected)))
+                && (!expected.has("length") || response.body().length == expected.get("length").getAsInt());
+        if (!isMatch) throw new AssertionError(context + ": unexpected body of " + response.body().length + " bytes: " + response.text());
+        if (expected.has("matches")) JsonExpectation.matches(expected.get("matches").getAsString(), response.text(), context);
     }
 
-    private static void checkStatus(JsonElement expected, RawResponse answer, String at) {
-        boolean fits = expected.isJsonArray()
-                ? StreamSupport.stream(expected.getAsJsonArray().spliterator(), false).anyMatch(one -> one.getAsInt() == answer.status())
-                : expected.getAsInt() == answer.status();
-        if (!fits) throw new AssertionError("status " + answer.status() + ", expected " + expected + "; " + at);
+    private static void checkStatus(JsonElement expected, RawResponse response, String context) {
+        boolean isMatch = expected.isJsonArray()
+                ? StreamSupport.stream(expected.getAsJsonArray().spliterator(), false).anyMatch(one -> one.getAsInt() == response.status())
+                : expected.getAsInt() == response.status();
+        if (!isMatch) throw new AssertionError("status " + response.status() + ", expected " + expected + "; " + context);
     }
 
-    private static void checkHeaders(JsonObject expected, RawResponse answer, String at) {
+    private static void checkHeaders(JsonObject expected, RawResponse response, String context) {
         for (Map.Entry<String, JsonElement> header : expected.entrySet()) {
-            String found = answer.headers().get(header.getKey().toLowerCase(Locale.ROOT));
-            String what = at + ": header " + header.getKey();
+            String found = response.headers().get(header.getKey().toLowerCase(Locale.ROOT));
+            String label = context + ": header " + header.getKey();
             if (header.getValue().isJsonNull()) {
-                if (found != null) throw new AssertionError(what + " should be absent, got " + found);
+                if (found != null) throw new AssertionError(label + " should be absent, got " + found);
             } else if (found == null) {
-                throw new AssertionError(what + " is missing");
+                throw new AssertionError(label + " is missing");
             } else {
-                JsonExpectation.check(header.getValue(), new JsonPrimitive(found), what);
+                JsonExpectation.check(header.getValue(), new JsonPrimitive(found), label);
             }
         }
     }
@@ -207,9 +207,9 @@ public final class ExchangeReplay {
 
     private void save(JsonObject step, JsonElement json, Map<String, String> headers) {
         if (!step.has("save")) return;
-        step.getAsJsonObject("save").entrySet().forEach(wanted -> {
-            String path = wanted.getValue().getAsString();
-            names.put(wanted.getKey(), path.startsWith("header:")
+        step.getAsJsonObject("save").entrySet().forEach(variable -> {
+            String path = variable.getValue().getAsString();
+            variables.put(variable.getKey(), path.startsWith("header:")
                     ? headers.getOrDefault(path.substring("header:".length()).toLowerCase(Locale.ROOT), "") : pick(json, path));
         });
     }
@@ -226,7 +226,7 @@ public final class ExchangeReplay {
     /** Substitutes saved values into the step's JSON, including its expectations. */
     private String fill(String step) {
         return NAME.matcher(step).replaceAll(name -> {
-            String json = new JsonPrimitive(names.getOrDefault(name.group(1), name.group())).toString();
+            String json = new JsonPrimitive(variables.getOrDefault(name.group(1), name.group())).toString();
             return Matcher.quoteReplacement(json.substring(1, json.length() - 1));
         });
     }

@@ -20,63 +20,63 @@ final class JsonExpectation {
      *
      * @throws AssertionError at the first mismatch
      */
-    static void check(JsonElement expected, JsonElement found, String at) {
+    static void check(JsonElement expected, JsonElement actual, String path) {
         switch (expected) {
-            case JsonObject rule when isOnly(rule, "matches") -> matches(rule.get("matches").getAsString(), found, at);
+            case JsonObject rule when isOnly(rule, "matches") -> matches(rule.get("matches").getAsString(), actual, path);
             case JsonObject rule when isOnly(rule, "any") -> { }
             case JsonObject rule when isOnly(rule, "items") -> {
-                for (JsonElement item : rule.getAsJsonArray("items")) requireSome(item, found, at);
+                for (JsonElement item : rule.getAsJsonArray("items")) requireSome(item, actual, path);
             }
-            case JsonObject members -> members(members, found, at);
-            case JsonArray items -> items(items, found, at);
+            case JsonObject members -> members(members, actual, path);
+            case JsonArray items -> items(items, actual, path);
             default -> {
-                if (!expected.equals(found)) throw new AssertionError(at + ": " + found + ", expected " + expected);
+                if (!expected.equals(actual)) throw new AssertionError(path + ": " + actual + ", expected " + expected);
             }
         }
     }
 
-    static void matches(String regex, String text, String at) {
-        boolean fits = Pattern.compile(regex, Pattern.DOTALL).matcher(text).find();
-        if (!fits) throw new AssertionError(at + ": " + text + " does not match " + regex);
+    static void matches(String regex, String text, String path) {
+        boolean isMatch = Pattern.compile(regex, Pattern.DOTALL).matcher(text).find();
+        if (!isMatch) throw new AssertionError(path + ": " + text + " does not match " + regex);
     }
 
-    private static void matches(String regex, JsonElement found, String at) {
-        if (!found.isJsonPrimitive()) throw new AssertionError(at + ": " + found + " is not a string and cannot match " + regex);
-        matches(regex, found.getAsString(), at);
+    private static void matches(String regex, JsonElement actual, String path) {
+        if (!actual.isJsonPrimitive()) throw new AssertionError(path + ": " + actual + " is not a string and cannot match " + regex);
+        matches(regex, actual.getAsString(), path);
     }
 
-    private static void requireSome(JsonElement item, JsonElement found, String at) {
-        if (found instanceof JsonArray list) {
+    private static void requireSome(JsonElement item, JsonElement actual, String path) {
+        if (actual instanceof JsonArray list) {
             for (JsonElement one : list) {
                 try {
-                    check(item, one, at);
+                    check(item, one, path);
                     return;
                 } catch (AssertionError other) {
                     // Try the next item.
                 }
             }
         }
-        throw new AssertionError(at + ": no item matching " + item + " in " + found);
+        throw new AssertionError(path + ": no item matching " + item + " in " + actual);
     }
 
-    private static void members(JsonObject expected, JsonElement found, String at) {
-        if (!(found instanceof JsonObject object)) throw new AssertionError(at + ": " + found + " is not an object");
+    private static void members(JsonObject expected, JsonElement actual, String path) {
+        if (!(actual instanceof JsonObject object)) throw new AssertionError(path + ": " + actual + " is not an object");
         for (Map.Entry<String, JsonElement> member : expected.entrySet()) {
             String name = member.getKey();
-            boolean wantsNone = member.getValue() instanceof JsonObject rule && isOnly(rule, "absent");
-            if (wantsNone && object.has(name)) throw new AssertionError(at + "." + name + " should be absent, got " + object.get(name));
-            if (wantsNone) continue;
-            if (!object.has(name)) throw new AssertionError(at + "." + name + " is missing from " + object);
-            check(member.getValue(), object.get(name), at + "." + name);
+            boolean mustBeAbsent = member.getValue() instanceof JsonObject rule && isOnly(rule, "absent");
+            if (mustBeAbsent && object.has(name)) throw new AssertionError(path + "." + name + " should be absent, got " + object.get(name));
+            if (mustBeAbsent) continue;
+            if (!object.has(name)) throw new AssertionError(path + "." + name + " is missing from " + object);
+            check(member.getValue(), object.get(name), path + "." + name);
         }
     }
 
-    private static void items(JsonArray expected, JsonElement found, String at) {
-        JsonElement list = found == null ? JsonNull.INSTANCE : found;
+    private static void items(JsonArray expected, JsonElement actual, String path) {
+        JsonElement list = actual == null ? JsonNull.INSTANCE : actual;
         if (!(list instanceof JsonArray items) || items.size() != expected.size()) {
-            throw new AssertionError(at + ": expected " + expected.size() + " items, got " + list);
+            throw new AssertionError(path + ": expected " + expected.size() + " items, got " + list);
         }
-        for (int i = 0; i < items.size(); i++) check(expected.get(i), items.get(i), at + "[" + i + "]");
+        for (int i = 0; i < items.size(); i++) check(expected.get(i), items.get(i), path + "[" + i + "]");
     }
 
     private static boolean isOnly(JsonObject rule, String name) {

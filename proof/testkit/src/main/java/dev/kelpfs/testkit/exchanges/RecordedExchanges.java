@@ -27,11 +27,11 @@ import org.opentest4j.TestAbortedException;
  * the tests are generated. Not thread-safe.
  */
 public final class RecordedExchanges implements AutoCloseable {
-    private static final int AT_ONCE = 4;
+    private static final int PARALLELISM = 4;
 
     private final Map<String, Endpoint> servers = new HashMap<>();
     private final Map<String, String> skipped = new HashMap<>();
-    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    private final ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
 
     /** A test body. */
     @FunctionalInterface
@@ -58,7 +58,7 @@ public final class RecordedExchanges implements AutoCloseable {
     }
 
     /** Returns tests for independent cases, which are replayed concurrently. */
-    public Stream<DynamicTest> sideBySide(List<String> files) throws IOException {
+    public Stream<DynamicTest> concurrent(List<String> files) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String file : files) {
             for (JsonObject recorded : cases(file)) {
@@ -70,7 +70,7 @@ public final class RecordedExchanges implements AutoCloseable {
     }
 
     /** Returns tests for cases that are replayed sequentially. */
-    public Stream<DynamicTest> oneByOne(String file) throws IOException {
+    public Stream<DynamicTest> sequential(String file) throws IOException {
         return cases(file).stream().map(recorded -> test(file, recorded, () -> play(recorded)));
     }
 
@@ -80,8 +80,8 @@ public final class RecordedExchanges implements AutoCloseable {
             if (skipped.containsKey(title)) throw new TestAbortedException(skipped.get(title));
             try {
                 work.run();
-            } catch (AssertionError differs) {
-                throw new AssertionError(recorded.get("why").getAsString() + " " + differs.getMessage(), differs);
+            } catch (AssertionError mismatch) {
+                throw new AssertionError(recorded.get("why").getAsString() + " " + mismatch.getMessage(), mismatch);
             }
         });
     }
@@ -99,7 +99,7 @@ public final class RecordedExchanges implements AutoCloseable {
         try {
             played.get();
         } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof AssertionError differs) throw differs;
+            if (failed.getCause() instanceof AssertionError mismatch) throw mismatch;
             throw failed;
         }
     }

@@ -40,17 +40,17 @@ public final class TransitServer implements AutoCloseable {
     /** Versions of each key, oldest first. */
     private final Map<String, List<byte[]>> keys = new ConcurrentHashMap<>();
     private final Set<String> tokens = ConcurrentHashMap.newKeySet();
-    private final List<String> given = new CopyOnWriteArrayList<>();
+    private final List<String> dataKeys = new CopyOnWriteArrayList<>();
     private final AtomicInteger calls = new AtomicInteger();
-    private final AtomicInteger refusals = new AtomicInteger();
-    private final Map<String, Integer> leastVersions = new ConcurrentHashMap<>();
+    private final AtomicInteger sealedCalls = new AtomicInteger();
+    private final Map<String, Integer> minVersions = new ConcurrentHashMap<>();
 
     /** An error response. */
-    private static final class Refused extends Exception {
+    private static final class ErrorResponse extends Exception {
         private static final long serialVersionUID = 1L;
         private final int status;
 
-        Refused(int status, String message) {
+        ErrorResponse(int status, String message) {
             super(message);
             this.status = status;
         }
@@ -65,7 +65,7 @@ public final class TransitServer implements AutoCloseable {
         for (String name : names) rotate(name);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/v1/", this::answer);
+        server.createContext("/v1/", this::reply);
         server.start();
     }
 
@@ -92,23 +92,23 @@ public final class TransitServer implements AutoCloseable {
     }
 
     /** Rejects decryption of data that was encrypted with an older key version. */
-    public void refuseVersionsBelow(String name, int version) {
-        leastVersions.put(name, version);
+    public void rejectVersionsBelow(String name, int version) {
+        minVersions.put(name, version);
     }
 
     /** Seals the server for this many calls. */
     public void seal(int count) {
-        refusals.set(count);
+        sealedCalls.set(count);
     }
 
     /** Revokes all tokens, forcing clients to log in again. */
-    public void endTokens() {
+    public void revokeTokens() {
         tokens.clear();
     }
 
     /** Returns the generated data keys, in Base64. */
-    public List<String> keysInPlain() {
-        return List.copyOf(given);
+    public List<String> plaintextKeys() {
+        return List.copyOf(dataKeys);
     }
 
     /** Returns the number of calls that used a key. */
@@ -127,18 +127,18 @@ public final class TransitServer implements AutoCloseable {
         return "vault:v" + versions.size() + ":" + Base64.getEncoder().encodeToString(all);
     }
 
-    private byte[] decrypt(String name, String ciphertext) throws Refused {
+    private byte[] decrypt(String name, String ciphertext) throws ErrorResponse {
         String[] parts = ciphertext.split(":", 3);
         int version = Integer.parseInt(parts[1].substring(1));
-        if (version < leastVersions.getOrDefault(name, 1)) {
-            throw new Refused(400, "ciphertext or signature version is disallowed by policy (too old)");
+        if (version < minVersions.getOrDefault(name, 1)) {
+            throw new ErrorResponse(400, "ciphertext or signature version is disallowed by policy (too old)");
         }
         byte[] all = Base64.getDecoder().decode(parts[2]);
         try {
             return cipher(Cipher.DECRYPT_MODE, requireNonNull(keys.get(name)).get(version - 1), Arrays.copyOf(all, NONCE_BYTES))
                     .doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
         } catch (GeneralSecurityException changed) {
-            throw new Refused(400, "cipher: message authentication failed");
+            throw new ErrorResponse(400, "cipher: message authentication failed");
         }
     }
 
@@ -148,33 +148,33 @@ public final class TransitServer implements AutoCloseable {
         return cipher;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void reply(HttpExchange exchange) throws IOException {
         int status = 200;
-        JsonObject answer = new JsonObject();
+        JsonObject reply = new JsonObject();
         try {
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             JsonObject request = body.isEmpty() ? new JsonObject() : JsonParser.parseString(body).getAsJsonObject();
             String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Vault-Token")).orElse("");
-            answer(exchange.getRequestURI().getPath().substring("/v1/".length()), token, request, answer);
-        } catch (Refused refused) {
-            status = refused.status;
+            reply(exchange.getRequestURI().getPath().substring("/v1/".length()), token, request, reply);
+        } catch (ErrorResponse error) {
+            status = error.status;
             JsonArray errors = new JsonArray();
-            errors.add(refused.getMessage());
-            answer.add("errors", errors);
+            errors.add(error.getMessage());
+            reply.add("errors", errors);
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException(missing);
         }
-        byte[] bytes = answer.toString().getBytes(UTF_8);
+        byte[] bytes = reply.toString().getBytes(UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
     }
 
-    private void answer(String path, String token, JsonObject request, JsonObject answer) throws Refused, GeneralSecurityException {
-        if (refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0) throw new Refused(503, "Vault is sealed");
+    private void reply(String path, String token, JsonObject request, JsonObject reply) throws ErrorResponse, GeneralSecurityException {
+        if (sealedCalls.getAndUpdate(left -> Math.max(0, left - 1)) > 0) throw new ErrorResponse(503, "Vault is sealed");
         if (path.equals("auth/approle/login")) {
             if (!text(request, "role_id").equals("kelp") || !text(request, "secret_id").equals("open sesame")) {
-                throw new Refused(400, "invalid role or secret ID");
+                throw new ErrorResponse(400, "invalid role or secret ID");
             }
             byte[] fresh = new byte[8];
             random.nextBytes(fresh);
@@ -182,30 +182,30 @@ public final class TransitServer implements AutoCloseable {
             JsonObject login = new JsonObject();
             login.addProperty("client_token", HexFormat.of().formatHex(fresh));
             login.addProperty("lease_duration", 3600);
-            answer.add("auth", login);
+            reply.add("auth", login);
             return;
         }
-        if (!tokens.contains(token)) throw new Refused(403, "permission denied");
+        if (!tokens.contains(token)) throw new ErrorResponse(403, "permission denied");
         if (path.startsWith("auth/token/")) return;
         calls.incrementAndGet();
         String name = path.substring(path.lastIndexOf('/') + 1);
-        if (name.startsWith("secret")) throw new Refused(403, "permission denied");
-        if (!keys.containsKey(name)) throw new Refused(400, "encryption key not found");
+        if (name.startsWith("secret")) throw new ErrorResponse(403, "permission denied");
+        if (!keys.containsKey(name)) throw new ErrorResponse(400, "encryption key not found");
         JsonObject data = new JsonObject();
         switch (path.substring(0, path.length() - name.length())) {
             case "transit/datakey/plaintext/" -> {
                 byte[] key = new byte[request.get("bits").getAsInt() / 8];
                 random.nextBytes(key);
-                given.add(Base64.getEncoder().encodeToString(key));
+                dataKeys.add(Base64.getEncoder().encodeToString(key));
                 data.addProperty("plaintext", Base64.getEncoder().encodeToString(key));
                 data.addProperty("ciphertext", encrypt(name, key));
             }
             case "transit/decrypt/" -> data.addProperty(
                     "plaintext", Base64.getEncoder().encodeToString(decrypt(name, text(request, "ciphertext"))));
             case "transit/rewrap/" -> data.addProperty("ciphertext", encrypt(name, decrypt(name, text(request, "ciphertext"))));
-            default -> throw new Refused(404, "no handler for route");
+            default -> throw new ErrorResponse(404, "no handler for route");
         }
-        answer.add("data", data);
+        reply.add("data", data);
     }
 
     private static String text(JsonObject request, String member) {

@@ -21,7 +21,7 @@ final class PortLock implements AutoCloseable {
      * Files that this process has locked. Checked before opening a file, because closing a second channel to it would
      * release the first channel's lock.
      */
-    private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;
     private final FileChannel channel;
@@ -45,9 +45,9 @@ final class PortLock implements AutoCloseable {
         }
     }
 
-    static Optional<PortLock> tryTake(Path directory, int port) {
+    static Optional<PortLock> tryAcquire(Path directory, int port) {
         Path file = directory.resolve(port + ".lock");
-        if (!OURS.add(file)) return Optional.empty();
+        if (!HELD.add(file)) return Optional.empty();
         FileChannel channel = null;
         try {
             channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -59,7 +59,7 @@ final class PortLock implements AutoCloseable {
             // The file belongs to another user; the caller tries the next port.
         }
         closeQuietly(channel);
-        OURS.remove(file);
+        HELD.remove(file);
         return Optional.empty();
     }
 
@@ -75,7 +75,7 @@ final class PortLock implements AutoCloseable {
     @Override
     public void close() {
         closeQuietly(channel);
-        OURS.remove(file);
+        HELD.remove(file);
     }
 
     private static void closeQuietly(@Nullable FileChannel channel) {

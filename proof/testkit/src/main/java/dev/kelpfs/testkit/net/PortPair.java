@@ -17,8 +17,8 @@ import java.util.Optional;
 public final class PortPair implements AutoCloseable {
     private static final int FIRST = 10_000;
     private static final int LAST = 22_000;
-    private static final int DISTANCE = 10_000;
-    private static final int TRIES = 2_000;
+    private static final int GRPC_OFFSET = 10_000;
+    private static final int MAX_ATTEMPTS = 2_000;
 
     private final int http;
     private final PortLock httpLock;
@@ -38,18 +38,18 @@ public final class PortPair implements AutoCloseable {
     public static PortPair reserve() {
         Path locks = PortLock.sharedDirectory();
         SecureRandom random = new SecureRandom();
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             Optional<PortPair> pair = tryReserve(locks, FIRST + random.nextInt(LAST - FIRST + 1));
             if (pair.isPresent()) return pair.get();
         }
-        throw new IllegalStateException("no free port pair in " + FIRST + "-" + LAST + " after " + TRIES + " attempts; is " + locks + " writable by this user?");
+        throw new IllegalStateException("no free port pair in " + FIRST + "-" + LAST + " after " + MAX_ATTEMPTS + " attempts; is " + locks + " writable by this user?");
     }
 
     static Optional<PortPair> tryReserve(Path locks, int http) {
-        Optional<PortLock> httpLock = PortLock.tryTake(locks, http);
+        Optional<PortLock> httpLock = PortLock.tryAcquire(locks, http);
         if (httpLock.isEmpty()) return Optional.empty();
-        Optional<PortLock> grpcLock = PortLock.tryTake(locks, http + DISTANCE);
-        if (grpcLock.isPresent() && isFree(http) && isFree(http + DISTANCE)) {
+        Optional<PortLock> grpcLock = PortLock.tryAcquire(locks, http + GRPC_OFFSET);
+        if (grpcLock.isPresent() && isFree(http) && isFree(http + GRPC_OFFSET)) {
             return Optional.of(new PortPair(http, httpLock.get(), grpcLock.get()));
         }
         grpcLock.ifPresent(PortLock::close);
@@ -64,7 +64,7 @@ public final class PortPair implements AutoCloseable {
 
     /** Returns the gRPC port: {@link #http()} + 10000. */
     public int grpc() {
-        return http + DISTANCE;
+        return http + GRPC_OFFSET;
     }
 
     /** Releases the ports. Any servers using them should already be stopped. */

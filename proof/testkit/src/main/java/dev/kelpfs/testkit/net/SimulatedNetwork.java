@@ -129,8 +129,8 @@ public final class SimulatedNetwork implements AutoCloseable {
      * Sets whether a machine's process is running. If it is not, its ports refuse connections, as they would without
      * proxies. Open connections are unaffected.
      */
-    public void listening(int machine, boolean there) {
-        apply(link -> link.receiver == machine, there ? SimulatedNetwork::accept : TcpProxy::refuseNew);
+    public void listening(int machine, boolean isRunning) {
+        apply(link -> link.receiver == machine, isRunning ? SimulatedNetwork::accept : TcpProxy::refuseNew);
     }
 
     /**
@@ -152,8 +152,8 @@ public final class SimulatedNetwork implements AutoCloseable {
         }
     }
 
-    private synchronized void apply(Predicate<Link> which, Consumer<TcpProxy> what) {
-        links.stream().filter(which).map(Link::proxy).forEach(what);
+    private synchronized void apply(Predicate<Link> filter, Consumer<TcpProxy> action) {
+        links.stream().filter(filter).map(Link::proxy).forEach(action);
     }
 
     private static Link link(int sender, int receiver, int port) throws IOException {

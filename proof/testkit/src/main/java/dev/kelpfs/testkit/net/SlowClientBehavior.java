@@ -20,7 +20,7 @@ public enum SlowClientBehavior {
      * @param compressed id of a file that is stored compressed
      * @param free the first of the assigned ids, one per client
      */
-    public IntFunction<SlowClients.Opening> opening(String stored, String large, String packed, String free) {
+    public IntFunction<SlowClients.Opening> opening(String stored, String large, String compressed, String free) {
         return switch (this) {
             case HEADS -> _ -> opening("GET /" + stored + " HTTP/1.1\r\nHost: x\r\nX-Long: ", 0);
             case SMALL_UPLOADS -> i -> opening(put(free + "_" + i, 70_000), 60_000);
@@ -30,7 +30,7 @@ public enum SlowClientBehavior {
                     + "--b\r\nContent-Disposition: form-data; name=f; filename=f\r\n\r\n", 300_000);
             case DOWNLOADS -> _ -> opening("GET /" + stored + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);
             case LARGE_DOWNLOADS -> _ -> opening("GET /" + large + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);
-            case PACKED_DOWNLOADS -> _ -> opening("GET /" + packed + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);
+            case PACKED_DOWNLOADS -> _ -> opening("GET /" + compressed + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);
         };
     }
 

@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
  * second, and never read. One thread serves all connections. Thread-safe.
  */
 public final class SlowClients implements AutoCloseable {
-    private static final Duration DRIP = Duration.ofSeconds(1);
+    private static final Duration DRIP_INTERVAL = Duration.ofSeconds(1);
     private static final int RECEIVE_BYTES = 4 << 10;
 
     /**
@@ -36,16 +36,16 @@ public final class SlowClients implements AutoCloseable {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10).asReadOnlyBuffer();
 
     /** Data that a client has yet to send. */
-    private static final class Rest {
+    private static final class Pending {
         private final ByteBuffer head;
         private long moreBytes;
 
-        Rest(Opening opening) {
+        Pending(Opening opening) {
             head = ByteBuffer.wrap(opening.head.getBytes(StandardCharsets.US_ASCII));
             moreBytes = opening.moreBytes;
         }
 
-        boolean isOver() {
+        boolean isDone() {
             return !head.hasRemaining() && moreBytes == 0;
         }
 
@@ -59,7 +59,7 @@ public final class SlowClients implements AutoCloseable {
 
     private final Selector selector;
     private final List<SocketChannel> channels = new ArrayList<>();
-    private final AtomicInteger begun = new AtomicInteger();
+    private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger ended = new AtomicInteger();
     private final AtomicLong sentBytes = new AtomicLong();
     private final byte drip;
@@ -86,7 +86,7 @@ public final class SlowClients implements AutoCloseable {
                 // client is not reading.
                 channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BYTES);
                 channel.configureBlocking(false);
-                Rest first = new Rest(opening.apply(i));
+                Pending first = new Pending(opening.apply(i));
                 boolean connected = channel.connect(server);
                 channel.register(clients.selector, connected ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT, first);
             }
@@ -99,8 +99,8 @@ public final class SlowClients implements AutoCloseable {
     }
 
     /** Returns the number of connections that have sent data. */
-    public int begun() {
-        return begun.get();
+    public int started() {
+        return started.get();
     }
 
     /** Returns the number of connections that failed or were closed by the server. */
@@ -113,12 +113,12 @@ public final class SlowClients implements AutoCloseable {
     }
 
     private void run() {
-        long nextDrip = System.nanoTime() + DRIP.toNanos();
+        long nextDrip = System.nanoTime() + DRIP_INTERVAL.toNanos();
         try {
             while (selector.isOpen()) {
                 selector.select(this::serve, Math.max(1, (nextDrip - System.nanoTime()) / 1_000_000));
                 if (System.nanoTime() - nextDrip < 0) continue;
-                nextDrip += DRIP.toNanos();
+                nextDrip += DRIP_INTERVAL.toNanos();
                 if (drip != 0) selector.keys().forEach(this::sendSlowly);
             }
         } catch (ClosedSelectorException closed) {
@@ -129,25 +129,25 @@ public final class SlowClients implements AutoCloseable {
     }
 
     private void serve(SelectionKey key) {
-        Rest rest = (Rest) key.attachment();
+        Pending pending = (Pending) key.attachment();
         try {
             SocketChannel channel = (SocketChannel) key.channel();
             if (key.isConnectable()) channel.finishConnect();
-            boolean first = rest.head.position() == 0;
-            int sent = rest.send(channel);
+            boolean first = pending.head.position() == 0;
+            int sent = pending.send(channel);
             sentBytes.addAndGet(sent);
-            if (first && sent > 0) begun.incrementAndGet();
-            key.interestOps(rest.isOver() ? 0 : SelectionKey.OP_WRITE);
-        } catch (IOException gone) {
+            if (first && sent > 0) started.incrementAndGet();
+            key.interestOps(pending.isDone() ? 0 : SelectionKey.OP_WRITE);
+        } catch (IOException closed) {
             end(key);
         }
     }
 
     private void sendSlowly(SelectionKey key) {
-        if (!key.isValid() || !((Rest) key.attachment()).isOver()) return;
+        if (!key.isValid() || !((Pending) key.attachment()).isDone()) return;
         try {
             sentBytes.addAndGet(((SocketChannel) key.channel()).write(ByteBuffer.wrap(new byte[] {drip})));
-        } catch (IOException gone) {
+        } catch (IOException closed) {
             end(key);
         }
     }

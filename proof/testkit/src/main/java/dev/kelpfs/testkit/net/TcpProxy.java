@@ -28,7 +28,7 @@ public final class TcpProxy implements AutoCloseable {
     private final Gate toReceiver = new Gate();
     private final Gate toSender = new Gate();
     private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
-    private final Semaphore places = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
     private final AtomicLong accepted = new AtomicLong();
     private final AtomicLong cuts = new AtomicLong();
 
@@ -147,7 +147,7 @@ public final class TcpProxy implements AutoCloseable {
         return new Listener(listening, Thread.ofVirtual().name(toString()).start(() -> {
             while (!listening.isClosed()) {
                 try {
-                    take(listening.accept());
+                    handle(listening.accept());
                 } catch (IOException closed) {
                     // accept() fails when refuseNew() closes the socket, which ends the loop.
                 }
@@ -155,9 +155,9 @@ public final class TcpProxy implements AutoCloseable {
         }));
     }
 
-    private void take(Socket fromSender) {
+    private void handle(Socket fromSender) {
         accepted.incrementAndGet();
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             ProxiedConnection.abort(fromSender);
             return;
         }
@@ -169,7 +169,7 @@ public final class TcpProxy implements AutoCloseable {
             } catch (IOException unreachable) {
                 ProxiedConnection.abort(toTarget);
                 ProxiedConnection.abort(fromSender);
-                places.release();
+                permits.release();
                 return;
             }
             ProxiedConnection connection = new ProxiedConnection(fromSender, toTarget, toReceiver, toSender, this::connectionEnded);
@@ -181,7 +181,7 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     private void connectionEnded(ProxiedConnection connection) {
-        if (connections.remove(connection)) places.release();
+        if (connections.remove(connection)) permits.release();
     }
 
     /** The listening socket and the thread that accepts connections. */

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * Thread-safe.
  */
 public final class ManagedProcess implements AutoCloseable {
-    private static final Duration KILL_LIMIT = Await.LONGEST;
+    private static final Duration KILL_TIMEOUT = Await.MAX_TIMEOUT;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
@@ -100,7 +100,7 @@ public final class ManagedProcess implements AutoCloseable {
     /** Sends SIGKILL and waits for the process to exit. Data not yet written to the kernel is lost. */
     public void kill() throws InterruptedException {
         killTree(process);
-        awaitExit(KILL_LIMIT);
+        awaitExit(KILL_TIMEOUT);
     }
 
     /**
@@ -108,9 +108,9 @@ public final class ManagedProcess implements AutoCloseable {
      *
      * @return the exit code
      */
-    public int stop(Duration limit) throws InterruptedException {
+    public int stop(Duration timeout) throws InterruptedException {
         signal(Signal.TERM);
-        return awaitExit(limit);
+        return awaitExit(timeout);
     }
 
     /**
@@ -119,9 +119,9 @@ public final class ManagedProcess implements AutoCloseable {
      * @return the exit code, or 128 plus the signal number if it was killed by a signal
      * @throws AssertionError if it is still running after {@code timeout}
      */
-    public int awaitExit(Duration limit) throws InterruptedException {
-        if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new AssertionError(describe("did not exit within " + limit.toMillis() + " ms"));
+    public int awaitExit(Duration timeout) throws InterruptedException {
+        if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new AssertionError(describe("did not exit within " + timeout.toMillis() + " ms"));
         }
         return process.exitValue();
     }
@@ -131,39 +131,39 @@ public final class ManagedProcess implements AutoCloseable {
      *
      * @return the matching line
      */
-    public String awaitLine(Pattern pattern, Duration limit) throws InterruptedException {
-        awaitUntil("the log contains " + pattern, limit, () -> log.find(pattern).isPresent());
+    public String awaitLine(Pattern pattern, Duration timeout) throws InterruptedException {
+        awaitUntil("the log contains " + pattern, timeout, () -> log.find(pattern).isPresent());
         return log.find(pattern).orElseThrow();
     }
 
     /** Waits for a condition. Fails immediately, with the tail of the log, if the process exits first. */
-    public void awaitUntil(String what, Duration limit, Callable<Boolean> condition) throws InterruptedException {
+    public void awaitUntil(String description, Duration timeout, Callable<Boolean> condition) throws InterruptedException {
         boolean[] held = new boolean[1];
         try {
-            Await.until(what, limit, () -> {
+            Await.until(description, timeout, () -> {
                 boolean alive = isAlive();
                 held[0] = condition.call();
                 return held[0] || !alive;
             });
-        } catch (AssertionError tooLate) {
-            throw new AssertionError(describe(String.valueOf(tooLate.getMessage())), tooLate);
+        } catch (AssertionError timedOut) {
+            throw new AssertionError(describe(String.valueOf(timedOut.getMessage())), timedOut);
         }
-        if (!held[0]) throw new AssertionError(describe("exited while waiting until " + what));
+        if (!held[0]) throw new AssertionError(describe("exited while waiting until " + description));
     }
 
     @Override
     public void close() {
         killTree(process);
         try {
-            awaitExit(KILL_LIMIT);
+            awaitExit(KILL_TIMEOUT);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private String describe(String what) {
+    private String describe(String description) {
         String state = process.isAlive() ? "running, pid " + pid() : "exit code " + process.exitValue();
-        return plan.name() + " (" + state + "): " + what + "\n--- tail of " + plan.log() + "\n" + log.tail();
+        return plan.name() + " (" + state + "): " + description + "\n--- tail of " + plan.log() + "\n" + log.tail();
     }
 
     private static void killTree(Process process) {

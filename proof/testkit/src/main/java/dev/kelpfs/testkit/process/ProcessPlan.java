@@ -30,15 +30,15 @@ public record ProcessPlan(String name, List<String> command, Map<String, String>
 
     /** Appends arguments. */
     public ProcessPlan withArguments(String... more) {
-        List<String> longer = new ArrayList<>(command);
-        longer.addAll(List.of(more));
-        return new ProcessPlan(name, longer, environment, directory, log);
+        List<String> extended = new ArrayList<>(command);
+        extended.addAll(List.of(more));
+        return new ProcessPlan(name, extended, environment, directory, log);
     }
 
     /** Adds or replaces a variable. */
     public ProcessPlan withEnvironment(String variable, String value) {
-        Map<String, String> larger = new HashMap<>(environment);
-        larger.put(variable, value);
-        return new ProcessPlan(name, command, larger, directory, log);
+        Map<String, String> extended = new HashMap<>(environment);
+        extended.put(variable, value);
+        return new ProcessPlan(name, command, extended, directory, log);
     }
 }

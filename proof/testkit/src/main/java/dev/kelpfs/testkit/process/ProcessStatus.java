@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param peakResidentBytes peak resident memory (VmHWM)
  * @param cpuTime total user and system time of all threads
  */
-public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration processorTime) {
+public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration cpuTime) {
     /** Linux reports CPU time in hundredths of a second. */
     private static final long MILLIS_PER_TICK = 10;
 

@@ -37,7 +37,7 @@ class PortPairTest {
     }
 
     @Test
-    void aPortInUseOnOneLoopbackAddressIsRefused() throws Exception {
+    void skipsPortInUseOnAnyLoopbackAddress() throws Exception {
         try (TestDirectory locks = TestDirectory.create("ports"); PortPair pair = PortPair.reserve()) {
             for (int port : List.of(pair.http(), pair.grpc())) {
                 try (ServerSocket taken = new ServerSocket()) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests traffic from machine 1 to machine 2. The test opens the sockets that their processes would open. */
 @ExtendWith(TestDirectories.class)
 class SimulatedNetworkTest {
-    private static final int LIMIT_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int SILENCE_MILLIS = 100;
 
     private TestDirectory directory;
@@ -34,15 +34,15 @@ class SimulatedNetworkTest {
     private Socket receiver;
 
     @BeforeEach
-    void connect(TestDirectory made) throws IOException {
-        directory = made;
+    void connect(TestDirectory testDirectory) throws IOException {
+        directory = testDirectory;
         ports = PortPair.reserve();
         network = new SimulatedNetwork(directory.path(), 3);
         network.join(1, List.of(ports.grpc()));
         network.join(2, List.of(ports.http()));
         server = new ServerSocket();
         server.bind(new InetSocketAddress("127.0.2.2", ports.http()));
-        server.setSoTimeout(LIMIT_MILLIS);
+        server.setSoTimeout(TIMEOUT_MILLIS);
         open();
     }
 
@@ -56,7 +56,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void eachMachineHasItsOwnNamesForAll() throws IOException {
+    void eachMachineHasItsOwnHostsFile() throws IOException {
         assertThat(Files.readAllLines(directory.resolve("hosts-m2"))).containsExactly(
                 "127.0.0.1 localhost", "127.1.2.1 m1", "127.0.2.2 m2", "127.1.2.3 m3");
         assertThat(Files.readAllLines(directory.resolve("hosts-outside"))).contains("127.0.2.1 m1", "127.0.2.2 m2", "127.0.2.3 m3");
@@ -66,7 +66,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void oneDirectionIsStalledAndTheOtherGoesOn() throws IOException {
+    void stallsOnlyOneDirection() throws IOException {
         network.send(2, 1, Flow.STALL);
         receiver.getOutputStream().write('a');
         sender.getOutputStream().write('b');
@@ -77,7 +77,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void whatIsDroppedIsLostAlsoOnNewConnections() throws IOException {
+    void dropAlsoAppliesToNewConnections() throws IOException {
         network.send(1, 2, Flow.DROP);
         sender.getOutputStream().write('a');
         receiver.getOutputStream().write('b');
@@ -89,7 +89,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void refusedConnectionsAreResetUntilTheNetworkIsWhole() throws IOException {
+    void refusesAndResetsConnectionsUntilHealed() throws IOException {
         network.refuse(1, 2);
         assertThatThrownBy(() -> sender.getInputStream().read()).isInstanceOf(SocketException.class);
         assertThatThrownBy(this::open).isInstanceOf(ConnectException.class);
@@ -100,7 +100,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void aMachineThatIsOffRefusesAndOneThatLeftIsNoMore() throws IOException {
+    void stoppedAndRemovedMachinesRefuseConnections() throws IOException {
         network.listening(2, false);
         assertThatThrownBy(this::open).isInstanceOf(ConnectException.class);
         network.listening(2, true);
@@ -113,9 +113,9 @@ class SimulatedNetworkTest {
 
     private void open() throws IOException {
         sender = new Socket(InetAddress.getByName("127.1.1.2"), ports.http());
-        sender.setSoTimeout(LIMIT_MILLIS);
+        sender.setSoTimeout(TIMEOUT_MILLIS);
         receiver = server.accept();
-        receiver.setSoTimeout(LIMIT_MILLIS);
+        receiver.setSoTimeout(TIMEOUT_MILLIS);
     }
 
     /**
@@ -125,6 +125,6 @@ class SimulatedNetworkTest {
     private static void assertSilent(Socket socket) throws IOException {
         socket.setSoTimeout(SILENCE_MILLIS);
         assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
-        socket.setSoTimeout(LIMIT_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
     }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TcpProxyTest {
-    private static final Duration LIMIT = Await.LONGEST;
-    private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     /** Reserved for this test so that no other process can bind the port while the proxy refuses connections. */
     private PortPair port;
@@ -32,9 +32,9 @@ class TcpProxyTest {
     void start() throws IOException {
         port = PortPair.reserve();
         echo = new ServerSocket();
-        echo.bind(new InetSocketAddress(HERE, 0));
+        echo.bind(new InetSocketAddress(LOOPBACK, 0));
         Thread.ofVirtual().start(this::echoForever);
-        InetSocketAddress listen = new InetSocketAddress(HERE, port.http());
+        InetSocketAddress listen = new InetSocketAddress(LOOPBACK, port.http());
         proxy = TcpProxy.start("client", "echo", listen, (InetSocketAddress) echo.getLocalSocketAddress());
     }
 
@@ -46,64 +46,64 @@ class TcpProxyTest {
     }
 
     @Test
-    void passesBytesAndFarewells() throws Exception {
+    void forwardsBytesAndEndOfStream() throws Exception {
         try (Socket socket = connect()) {
-            say(socket, "hello");
+            send(socket, "hello");
             socket.shutdownOutput();
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("hello");
         }
-        Await.until("the connection is released", LIMIT, () -> proxy.openConnections() == 0);
+        Await.until("the connection is released", TIMEOUT, () -> proxy.openConnections() == 0);
         assertThat(proxy.acceptedConnections()).isEqualTo(1);
         assertThat(proxy).hasToString("proxy client -> echo (" + proxy.address() + " -> " + echo.getLocalSocketAddress() + ")");
     }
 
     @Test
-    void stalledBytesArriveLaterAndWhole() throws Exception {
+    void stalledBytesArriveIntactLater() throws Exception {
         try (Socket socket = connect()) {
-            say(socket, "a");
-            hear(socket, "a");
+            send(socket, "a");
+            assertReceives(socket, "a");
             proxy.toSender(Flow.STALL);
-            say(socket, "bcd");
+            send(socket, "bcd");
             assertSilent(socket);
             proxy.toSender(Flow.PASS);
-            hear(socket, "bcd");
+            assertReceives(socket, "bcd");
         }
     }
 
     @Test
-    void droppedBytesNeverArriveAndTheStreamIsResetRatherThanHoled() throws Exception {
+    void resetsStreamAfterDroppingBytes() throws Exception {
         try (Socket socket = connect()) {
-            say(socket, "a");
-            hear(socket, "a");
+            send(socket, "a");
+            assertReceives(socket, "a");
         }
-        Await.until("a stream with a gap is reset", LIMIT, this::isResetBehindAHole);
+        Await.until("a stream with a gap is reset", TIMEOUT, this::isResetAfterGap);
         try (Socket fresh = connect()) {
-            say(fresh, "works");
-            hear(fresh, "works");
+            send(fresh, "works");
+            assertReceives(fresh, "works");
         }
     }
 
     @Test
-    void cutResetsWhatIsOpenAndRefuseNewRefusesWhatComes() throws Exception {
+    void cutResetsOpenConnectionsAndRefuseNewBlocksNewOnes() throws Exception {
         try (Socket socket = connect()) {
-            say(socket, "a");
-            hear(socket, "a");
+            send(socket, "a");
+            assertReceives(socket, "a");
             proxy.refuseNew();
             assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
-            say(socket, "open ones go on");
-            hear(socket, "open ones go on");
+            send(socket, "open ones go on");
+            assertReceives(socket, "open ones go on");
             proxy.cut();
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketException.class);
         }
         proxy.acceptNew();
         try (Socket again = connect()) {
-            say(again, "b");
-            hear(again, "b");
+            send(again, "b");
+            assertReceives(again, "b");
         }
     }
 
     @Test
-    void anUnreachableTargetResetsTheSender() throws Exception {
+    void unreachableTargetResetsSender() throws Exception {
         echo.close();
         try (Socket socket = connect()) {
             assertThatThrownBy(() -> {
@@ -116,14 +116,14 @@ class TcpProxyTest {
      * Returns whether the stream is reset after dropped bytes. Returns false if the proxy was so slow that it read
      * those bytes only after forwarding had resumed.
      */
-    private boolean isResetBehindAHole() throws IOException {
+    private boolean isResetAfterGap() throws IOException {
         try (Socket socket = connect()) {
             proxy.toReceiver(Flow.DROP);
-            say(socket, "b");
+            send(socket, "b");
             assertSilent(socket);
             proxy.toReceiver(Flow.PASS);
             try {
-                say(socket, "c");
+                send(socket, "c");
                 int next = socket.getInputStream().read();
                 assertThat(next).as("a byte sent after the gap").isNotEqualTo('c');
                 return next < 0;
@@ -135,18 +135,18 @@ class TcpProxyTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(proxy.address().getAddress(), proxy.address().getPort());
-        socket.setSoTimeout((int) LIMIT.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         return socket;
     }
 
-    private static void say(Socket socket, String text) throws IOException {
+    private static void send(Socket socket, String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void hear(Socket socket, String text) throws IOException {
+    private static void assertReceives(Socket socket, String text) throws IOException {
         InputStream in = socket.getInputStream();
-        byte[] wanted = text.getBytes(StandardCharsets.UTF_8);
-        assertThat(new String(in.readNBytes(wanted.length), StandardCharsets.UTF_8)).isEqualTo(text);
+        byte[] expected = text.getBytes(StandardCharsets.UTF_8);
+        assertThat(new String(in.readNBytes(expected.length), StandardCharsets.UTF_8)).isEqualTo(text);
     }
 
     /**
@@ -156,7 +156,7 @@ class TcpProxyTest {
     private static void assertSilent(Socket socket) throws IOException {
         socket.setSoTimeout(100);
         assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
-        socket.setSoTimeout((int) LIMIT.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
     }
 
     private void echoForever() {

@@ -18,18 +18,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestDirectories.class)
 class ManagedProcessTest {
-    private static final Duration LIMIT = Await.LONGEST;
+    private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final Pattern READY = Pattern.compile("^ready$");
 
     @Test
-    void seesLinesOfThisStartOnlyAndTheExitCode(TestDirectory directory) throws Exception {
+    void reportsExitCodeAndLogOfCurrentRunOnly(TestDirectory directory) throws Exception {
         ProcessPlan plan = shell(directory, "echo $GREETING; exit 3");
         try (ManagedProcess first = ManagedProcess.start(plan.withEnvironment("GREETING", "first"))) {
-            assertThat(first.awaitLine(Pattern.compile("f.rst"), LIMIT)).isEqualTo("first");
-            assertThat(first.awaitExit(LIMIT)).isEqualTo(3);
+            assertThat(first.awaitLine(Pattern.compile("f.rst"), TIMEOUT)).isEqualTo("first");
+            assertThat(first.awaitExit(TIMEOUT)).isEqualTo(3);
         }
         try (ManagedProcess second = ManagedProcess.start(plan.withEnvironment("GREETING", "second"))) {
-            second.awaitLine(Pattern.compile("second"), LIMIT);
+            second.awaitLine(Pattern.compile("second"), TIMEOUT);
             assertThat(second.log().find(Pattern.compile("first"))).isEmpty();
             assertThat(second.log().tail()).isEqualTo("second\n");
         }
@@ -37,9 +37,9 @@ class ManagedProcessTest {
     }
 
     @Test
-    void aProcessThatEndsTooEarlyFailsTheWaitWithItsLog(TestDirectory directory) {
+    void earlyExitFailsWaitWithLog(TestDirectory directory) {
         try (ManagedProcess process = ManagedProcess.start(shell(directory, "echo no such port; exit 255"))) {
-            assertThatThrownBy(() -> process.awaitLine(READY, LIMIT))
+            assertThatThrownBy(() -> process.awaitLine(READY, TIMEOUT))
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("exit code 255")
                     .hasMessageContaining("no such port");
@@ -47,42 +47,42 @@ class ManagedProcessTest {
     }
 
     @Test
-    void termGivesTheProgramItsLastWordAndKillDoesNot(TestDirectory directory) throws Exception {
+    void termRunsSignalHandlerButKillDoesNot(TestDirectory directory) throws Exception {
         String script = "trap 'echo bye; exit 7' TERM; echo ready; while :; do sleep 0.01; done";
         try (ManagedProcess process = ManagedProcess.start(shell(directory, script))) {
-            process.awaitLine(READY, LIMIT);
-            assertThat(process.stop(LIMIT)).isEqualTo(7);
+            process.awaitLine(READY, TIMEOUT);
+            assertThat(process.stop(TIMEOUT)).isEqualTo(7);
             assertThat(process.log().find(Pattern.compile("bye"))).isPresent();
         }
         try (ManagedProcess process = ManagedProcess.start(shell(directory, script))) {
-            process.awaitLine(READY, LIMIT);
+            process.awaitLine(READY, TIMEOUT);
             process.kill();
             assertThat(process.isAlive()).isFalse();
-            assertThat(process.awaitExit(LIMIT)).isEqualTo(128 + 9);
+            assertThat(process.awaitExit(TIMEOUT)).isEqualTo(128 + 9);
             assertThat(process.log().find(Pattern.compile("bye"))).isEmpty();
             assertThatThrownBy(() -> process.signal(Signal.CONT)).isInstanceOf(IllegalStateException.class);
         }
     }
 
     @Test
-    void aStoppedProcessStandsStillUntilContinued(TestDirectory directory) throws Exception {
+    void stoppedProcessPausesUntilContinued(TestDirectory directory) throws Exception {
         Path ticks = directory.resolve("ticks");
         String script = "while :; do echo x >> ticks; sleep 0.005; done";
         try (ManagedProcess process = ManagedProcess.start(shell(directory, script))) {
-            Await.until("it ticks", LIMIT, () -> Files.size(ticks) > 0);
+            Await.until("it ticks", TIMEOUT, () -> Files.size(ticks) > 0);
             process.signal(Signal.STOP);
-            Await.until("the kernel has stopped it", LIMIT, () -> state(process.pid()) == 'T');
+            Await.until("the kernel has stopped it", TIMEOUT, () -> state(process.pid()) == 'T');
             long stopped = Files.size(ticks);
             assertThat(process.isAlive()).isTrue();
             process.signal(Signal.CONT);
-            Await.until("it ticks again", LIMIT, () -> Files.size(ticks) > stopped);
+            Await.until("it ticks again", TIMEOUT, () -> Files.size(ticks) > stopped);
         }
     }
 
     @Test
-    void knowsMemoryAndProcessorTime(TestDirectory directory) throws Exception {
+    void reportsMemoryAndCpuTime(TestDirectory directory) throws Exception {
         try (ManagedProcess process = ManagedProcess.start(shell(directory, "while :; do :; done"))) {
-            Await.until("it has used CPU time", LIMIT, () -> process.status().processorTime().toMillis() >= 50);
+            Await.until("it has used CPU time", TIMEOUT, () -> process.status().cpuTime().toMillis() >= 50);
             ProcessStatus status = process.status();
             assertThat(status.residentBytes()).isBetween(100L * 1024, 1L << 30);
             assertThat(status.peakResidentBytes()).isGreaterThanOrEqualTo(status.residentBytes());
@@ -90,20 +90,20 @@ class ManagedProcessTest {
     }
 
     @Test
-    void closeTakesChildrenAlong(TestDirectory directory) throws Exception {
+    void closeKillsChildProcesses(TestDirectory directory) throws Exception {
         ManagedProcess process = ManagedProcess.start(shell(directory, "sleep 1000 & echo $! > child; echo ready; wait"));
-        process.awaitLine(READY, LIMIT);
+        process.awaitLine(READY, TIMEOUT);
         long child = Long.parseLong(Files.readString(directory.resolve("child")).trim());
         assertThat(ProcessHandle.of(child)).isPresent();
         process.close();
-        Await.until("the child has exited", LIMIT, () -> hasEnded(child));
+        Await.until("the child has exited", TIMEOUT, () -> hasExited(child));
     }
 
     /**
      * Returns whether the process has exited. In a container whose init process does not reap orphans, it remains a
      * zombie.
      */
-    private static boolean hasEnded(long pid) throws IOException {
+    private static boolean hasExited(long pid) throws IOException {
         try {
             return state(pid) == 'Z';
         } catch (NoSuchFileException gone) {

@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.version.VersionCommand;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
@@ -34,10 +34,10 @@ public final class BenchmarkCommand implements Command {
             Flag.toggle("writeOnly", false, "only write files"),
             Flag.toggle("readSequentially", false, "read files in -list order instead of randomly"),
             Flag.toggle("fsync", false, "fsync each file before acknowledging its upload"),
-            OutputForm.FLAG,
+            OutputFormat.FLAG,
             Flag.integer("maxCpu", 0, "number of CPUs to use; 0 for all")
-                    .later("built-in CPU limit; run it under taskset instead"),
-            Flag.text("cpuprofile", "", "CPU profile output file").later("profiles"),
+                    .ignored("built-in CPU limit; run it under taskset instead"),
+            Flag.text("cpuprofile", "", "CPU profile output file").ignored("profiles"),
             Flag.toggle("debug", false, "print the id of every file")));
 
     @Override
@@ -86,9 +86,9 @@ public final class BenchmarkCommand implements Command {
         }
         return tool.run(() -> {
             BenchmarkPlan plan = BenchmarkPlan.of(invocation);
-            OutputForm form = OutputForm.of(invocation);
+            OutputFormat form = OutputFormat.of(invocation);
             run(invocation, tool, plan, form, reports);
-            if (form == OutputForm.JSON) {
+            if (form == OutputFormat.JSON) {
                 List<String> phases = reports.stream().map(PhaseReport::json).toList();
                 invocation.context().out().println("[" + String.join(",", phases) + "]");
             }
@@ -97,9 +97,9 @@ public final class BenchmarkCommand implements Command {
     }
 
     private static void run(
-            Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputForm form, List<PhaseReport> reports)
-            throws IOException, WrongArgumentsException {
-        if (form == OutputForm.TEXT) {
+            Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat form, List<PhaseReport> reports)
+            throws IOException, InvalidArgumentsException {
+        if (form == OutputFormat.TEXT) {
             invocation.context().out().println(
                     "This is Kelp, " + VersionCommand.line(System.getProperty("os.name"), System.getProperty("os.arch")));
         }

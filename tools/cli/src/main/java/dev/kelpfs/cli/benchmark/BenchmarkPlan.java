@@ -2,7 +2,7 @@ package dev.kelpfs.cli.benchmark;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.FlagValues;
@@ -21,11 +21,11 @@ record BenchmarkPlan(
     private static final long MAX_WORKERS = 100_000;
     private static final long MAX_FILE_BYTES = 1L << 30;
 
-    static BenchmarkPlan of(Invocation invocation) throws WrongArgumentsException {
+    static BenchmarkPlan of(Invocation invocation) throws InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         boolean readOnly = flags.isOn("readOnly");
         boolean writeOnly = flags.isOn("writeOnly");
-        if (readOnly && writeOnly) throw new WrongArgumentsException("-readOnly and -writeOnly are mutually exclusive");
+        if (readOnly && writeOnly) throw new InvalidArgumentsException("-readOnly and -writeOnly are mutually exclusive");
         return new BenchmarkPlan(
                 (int) inRange(flags, "c", 1, MAX_WORKERS),
                 inRange(flags, "n", 0, Integer.MAX_VALUE),
@@ -42,9 +42,9 @@ record BenchmarkPlan(
         return list.isEmpty() ? invocation.context().temporaryDirectory().resolve("benchmark_list.txt") : LocalPath.of(list);
     }
 
-    private static long inRange(FlagValues flags, String name, long from, long to) throws WrongArgumentsException {
+    private static long inRange(FlagValues flags, String name, long from, long to) throws InvalidArgumentsException {
         long value = flags.integer(name);
         if (value >= from && value <= to) return value;
-        throw new WrongArgumentsException("-" + name + " must be between " + from + " and " + to + ", got " + value);
+        throw new InvalidArgumentsException("-" + name + " must be between " + from + " and " + to + ", got " + value);
     }
 }

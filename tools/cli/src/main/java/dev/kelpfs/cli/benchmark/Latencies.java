@@ -18,9 +18,9 @@ final class Latencies {
     @GuardedBy("this")
     private final long[] buckets = new long[BUCKETS];
     @GuardedBy("this")
-    private long[] longer = new long[16];
+    private long[] overflow = new long[16];
     @GuardedBy("this")
-    private int longerCount;
+    private int overflowCount;
     @GuardedBy("this")
     private long count;
     @GuardedBy("this")
@@ -45,8 +45,8 @@ final class Latencies {
         if (bucket < BUCKETS) {
             buckets[(int) bucket]++;
         } else {
-            if (longerCount == longer.length) longer = Arrays.copyOf(longer, longerCount * 2);
-            longer[longerCount++] = bucket;
+            if (overflowCount == overflow.length) overflow = Arrays.copyOf(overflow, overflowCount * 2);
+            overflow[overflowCount++] = bucket;
         }
     }
 
@@ -60,7 +60,7 @@ final class Latencies {
 
     @GuardedBy("this")
     private Map<Integer, Double> percentiles() {
-        long[] tail = Arrays.copyOf(longer, longerCount);
+        long[] tail = Arrays.copyOf(overflow, overflowCount);
         Arrays.sort(tail);
         Map<Integer, Double> found = new LinkedHashMap<>();
         for (int percent : PERCENTS) {

@@ -2,7 +2,7 @@ package dev.kelpfs.cli.benchmark;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
@@ -29,10 +29,10 @@ final class PhaseRun {
     private final ProcessContext context;
     private final ToolRun tool;
     private final BenchmarkPlan plan;
-    private final OutputForm form;
+    private final OutputFormat form;
     private final LongAdder failuresSeen = new LongAdder();
 
-    PhaseRun(Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputForm form) {
+    PhaseRun(Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat form) {
         this.invocation = invocation;
         this.context = invocation.context();
         this.tool = tool;
@@ -51,21 +51,21 @@ final class PhaseRun {
     }
 
     /** Counts a failure, and prints it if it is one of the first. Thread-safe. */
-    void failed(String what, IOException reason) {
+    void failed(String operation, IOException reason) {
         failuresSeen.increment();
-        if (failuresSeen.sum() <= MAX_FAILURES_PRINTED) tool.say(what + " failed: " + reason.getMessage());
+        if (failuresSeen.sum() <= MAX_FAILURES_PRINTED) tool.printMessage(operation + " failed: " + reason.getMessage());
     }
 
     /** Prints an id if the flags request it. Thread-safe. */
-    void seen(String id) {
+    void printId(String id) {
         if (plan.showIds()) context.err().println(id);
     }
 
     PhaseReport run(String title, PhaseCounters counters, Worker worker) throws IOException {
-        if (form == OutputForm.TEXT) context.out().println(PhaseReport.heading(title));
+        if (form == OutputFormat.TEXT) context.out().println(PhaseReport.heading(title));
         long startNanos = context.ticker().nanos();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                Progress progress = invocation.progress(title, "requests").of(counters.total(), 0)) {
+                Progress progress = invocation.progress(title, "requests").withTotal(counters.total(), 0)) {
             List<Future<?>> workers = new ArrayList<>();
             for (int i = 0; i < plan.concurrency(); i++) {
                 workers.add(threads.submit(() -> {
@@ -78,7 +78,7 @@ final class PhaseRun {
         Duration elapsed = context.ticker().since(startNanos);
         PhaseReport report = new PhaseReport(title, plan.concurrency(), elapsed.toNanos() / NANOS_PER_SECOND,
                 counters.completedCount(), counters.failedCount(), counters.bytes(), counters.latencies.summary());
-        if (form == OutputForm.TEXT) context.out().print(report.text());
+        if (form == OutputFormat.TEXT) context.out().print(report.text());
         context.out().flush();
         return report;
     }
@@ -93,7 +93,7 @@ final class PhaseRun {
                 try {
                     worker.get(Math.max(1, left), TimeUnit.NANOSECONDS);
                     break;
-                } catch (TimeoutException stillAtWork) {
+                } catch (TimeoutException stillRunning) {
                     double seconds = context.ticker().since(lineNanos).toNanos() / NANOS_PER_SECOND;
                     long completed = counters.completedCount();
                     long bytes = counters.bytes();
@@ -119,7 +119,7 @@ final class PhaseRun {
      * shown on the terminal instead.
      */
     private void report(Progress progress, String line, long completed) {
-        if (form == OutputForm.TEXT) context.out().println(line);
+        if (form == OutputFormat.TEXT) context.out().println(line);
         else progress.counted(completed);
     }
 }

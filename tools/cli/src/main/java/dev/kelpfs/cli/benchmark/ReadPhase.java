@@ -49,7 +49,7 @@ final class ReadPhase {
     }
 
     private void read(FileId id, byte[] buffer, PhaseCounters counters) {
-        phase.seen(id.toString());
+        phase.printId(id.toString());
         long startNanos = phase.context().ticker().nanos();
         try (FileContent content = kelp.get(id).orElseThrow(() -> new KelpException("file not found"))) {
             long bytes = drain(content.body(), buffer);

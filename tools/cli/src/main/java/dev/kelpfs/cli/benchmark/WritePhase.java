@@ -25,7 +25,7 @@ final class WritePhase {
     private static final String TITLE = "Writing Benchmark";
     /** A MIME type that servers do not compress. */
     private static final String MIME = "image/bench";
-    private static final int MAX_MORE_BYTES = 64;
+    private static final int MAX_EXTRA_BYTES = 64;
     private static final int PERCENT = 100;
     private static final long DELETE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,7 +36,7 @@ final class WritePhase {
     private final RandomGenerator random;
     private final byte[] filler;
     private final AtomicLong next = new AtomicLong();
-    private final AtomicInteger writing = new AtomicInteger();
+    private final AtomicInteger activeWriters = new AtomicInteger();
     private final DelayQueue<PendingDelete> pendingDeletes = new DelayQueue<>();
 
     WritePhase(BenchmarkPlan plan, KelpClient kelp, PhaseRun phase) {
@@ -45,9 +45,9 @@ final class WritePhase {
         this.phase = phase;
         this.counters = new PhaseCounters(plan.requests());
         this.random = phase.context().random().get();
-        this.filler = new byte[plan.fileBytes() + MAX_MORE_BYTES];
+        this.filler = new byte[plan.fileBytes() + MAX_EXTRA_BYTES];
         random.nextBytes(filler);
-        this.writing.set(plan.concurrency());
+        this.activeWriters.set(plan.concurrency());
     }
 
     PhaseReport run() throws IOException {
@@ -59,7 +59,7 @@ final class WritePhase {
                         deleteDueFiles();
                     }
                 } finally {
-                    writing.decrementAndGet();
+                    activeWriters.decrementAndGet();
                 }
                 deleteRemaining();
             });
@@ -81,7 +81,7 @@ final class WritePhase {
             return;
         }
         counters.completed(phase.context().ticker().since(startNanos).toNanos(), content.length);
-        phase.seen(id.toString());
+        phase.printId(id.toString());
         if (random.nextInt(PERCENT) < plan.deletePercent()) {
             counters.addPlanned();
             pendingDeletes.add(new PendingDelete(id, phase.context().ticker().nanos() + DELETE_AFTER_NANOS, this));
@@ -93,7 +93,7 @@ final class WritePhase {
     }
 
     private byte[] content(long number) {
-        byte[] content = new byte[plan.fileBytes() + random.nextInt(MAX_MORE_BYTES)];
+        byte[] content = new byte[plan.fileBytes() + random.nextInt(MAX_EXTRA_BYTES)];
         System.arraycopy(filler, 0, content, 0, content.length);
         byte[] head = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(number).array();
         System.arraycopy(head, 0, content, 0, Math.min(head.length, content.length));
@@ -105,7 +105,7 @@ final class WritePhase {
     }
 
     private void deleteRemaining() throws InterruptedException {
-        while (writing.get() > 0 || !pendingDeletes.isEmpty()) {
+        while (activeWriters.get() > 0 || !pendingDeletes.isEmpty()) {
             PendingDelete due = pendingDeletes.poll(100, TimeUnit.MILLISECONDS);
             if (due != null) delete(due.id);
             else if (plan.deletePercent() == 0) return;

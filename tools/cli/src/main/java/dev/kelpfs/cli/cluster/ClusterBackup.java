@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.cluster;
 
-import dev.kelpfs.cli.cluster.ClusterVolumes.Coded;
-import dev.kelpfs.cli.cluster.SavedNames.Names;
-import dev.kelpfs.cli.cluster.SavedNames.Revision;
+import dev.kelpfs.cli.cluster.ClusterVolumes.EcVolume;
+import dev.kelpfs.cli.cluster.SavedMetadata.Summary;
+import dev.kelpfs.cli.cluster.SavedMetadata.Revision;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
@@ -23,15 +23,15 @@ import java.util.stream.Collectors;
 /** Backs up the metadata and volumes of a live cluster. Single-use and not thread-safe. */
 final class ClusterBackup {
     /** A volume that is erasure-coded, decoded or moved during the copy is found on the second attempt. */
-    private static final int TRIES = 2;
+    private static final int MAX_ATTEMPTS = 2;
     /** Maximum number of times to re-read files that are replaced while their data is being copied. */
-    private static final int MOST_REVISIONS = 5;
+    private static final int MAX_REVISIONS = 5;
 
     private final SavedCluster saved;
     private final FilerClient filer;
     private final ClusterVolumes servers;
     private final ShardBackup shards;
-    private final Consumer<String> say;
+    private final Consumer<String> log;
     private final BiFunction<String, String, Progress> progress;
     private long copiedBytes;
 
@@ -42,13 +42,13 @@ final class ClusterBackup {
      * @param progress starts a progress display, given the task name and the unit being counted
      */
     ClusterBackup(
-            SavedCluster saved, FilerClient filer, ClusterVolumes servers, ShardBackup shards, Consumer<String> say,
+            SavedCluster saved, FilerClient filer, ClusterVolumes servers, ShardBackup shards, Consumer<String> log,
             BiFunction<String, String, Progress> progress) {
         this.saved = saved;
         this.filer = filer;
         this.servers = servers;
         this.shards = shards;
-        this.say = say;
+        this.log = log;
         this.progress = progress;
     }
 
@@ -62,37 +62,37 @@ final class ClusterBackup {
     Report run() throws IOException {
         String cluster = servers.clusterId();
         saved.claim(cluster);
-        Names names = saveNames();
-        if (names.volumes().isEmpty() && saved.names().haveFiles()) {
+        Summary names = saveMetadata();
+        if (names.volumes().isEmpty() && saved.metadata().hasFiles()) {
             throw new IOException("the filer has no files with data, but the existing backup does;" + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load" + " in weed shell. If all files were deleted on purpose, use another directory");
         }
         ClusterTopology topology = servers.topology();
         Set<Long> present = new TreeSet<>(ClusterVolumes.holders(topology).keySet());
-        present.addAll(ClusterVolumes.coded(topology).keySet());
+        present.addAll(ClusterVolumes.ecVolumes(topology).keySet());
         saved.begin();
         Set<Long> failed = save(present);
         if (!failed.isEmpty()) {
-            say.accept("failed to save these volumes, so the backup lacks data written to them since the last run: " + failed);
+            log.accept("failed to save these volumes, so the backup lacks data written to them since the last run: " + failed);
         }
         // A master forgets the volumes of an offline server, and knows no volumes right after it starts.
-        Set<Long> away = new TreeSet<>(names.volumes());
-        away.removeAll(present);
-        if (!away.isEmpty()) {
-            say.accept("these volumes are referenced by files but are not on any live server: " + away + "; start the missing servers and run the backup again");
+        Set<Long> unavailable = new TreeSet<>(names.volumes());
+        unavailable.removeAll(present);
+        if (!unavailable.isEmpty()) {
+            log.accept("these volumes are referenced by files but are not on any live server: " + unavailable + "; start the missing servers and run the backup again");
         }
         int copied = present.size() - failed.size();
-        if (copied == 0 && !(failed.isEmpty() && away.isEmpty())) {
+        if (copied == 0 && !(failed.isEmpty() && unavailable.isEmpty())) {
             // The previous backup's metadata matches only its own volumes: data replaced since then is deleted in newer
             // copies.
-            say.accept("no volume was saved; keeping the previous backup");
+            log.accept("no volume was saved; keeping the previous backup");
             return new Report(names.count(), copied, copiedBytes, false);
         }
         present.removeAll(failed);
-        boolean isWhole = revise(present);
+        boolean hasAllData = revise(present);
         saved.complete();
         // SeaweedFS masters do not distinguish volumes on offline servers from deleted volumes.
         if (!cluster.isEmpty()) deleteUnneeded(names.volumes());
-        return new Report(names.count(), copied, copiedBytes, failed.isEmpty() && away.isEmpty() && isWhole);
+        return new Report(names.count(), copied, copiedBytes, failed.isEmpty() && unavailable.isEmpty() && hasAllData);
     }
 
     /**
@@ -100,19 +100,19 @@ final class ClusterBackup {
      *
      * @param referenced volumes that files reference; if the cluster has lost one, the backup is the only copy left
      */
-    private void deleteUnneeded(Set<Long> named) {
+    private void deleteUnneeded(Set<Long> referenced) {
         Set<Long> absent = saved.volumes().volumes().stream().map(copy -> copy.name().id().value()).collect(Collectors.toSet());
-        absent.removeAll(named);
+        absent.removeAll(referenced);
         try {
             for (long id : servers.deleted(absent)) saved.volumes().delete(id(id));
         } catch (IOException failed) {
-            say.accept("keeping backups of deleted volumes until the next run: " + failed.getMessage());
+            log.accept("keeping backups of deleted volumes until the next run: " + failed.getMessage());
         }
     }
 
-    private Names saveNames() throws IOException {
-        try (Progress shown = progress.apply("saving metadata", "entries")) {
-            return saved.names().save(filer, () -> shown.add(1, 0));
+    private Summary saveMetadata() throws IOException {
+        try (Progress display = progress.apply("saving metadata", "entries")) {
+            return saved.metadata().save(filer, () -> display.add(1, 0));
         }
     }
 
@@ -122,49 +122,49 @@ final class ClusterBackup {
      * @return the volumes that could not be saved
      */
     private Set<Long> save(Set<Long> volumes) throws IOException {
-        Set<Long> open = new TreeSet<>(volumes);
-        try (Progress shown = progress.apply("saving volumes", "volumes").of(volumes.size(), 0)) {
-            for (int tries = 1; tries <= TRIES && !open.isEmpty(); tries++) {
+        Set<Long> remaining = new TreeSet<>(volumes);
+        try (Progress display = progress.apply("saving volumes", "volumes").withTotal(volumes.size(), 0)) {
+            for (int attempt = 1; attempt <= MAX_ATTEMPTS && !remaining.isEmpty(); attempt++) {
                 ClusterTopology topology = servers.topology();
                 Map<Long, List<ServerAddress>> holders = ClusterVolumes.holders(topology);
-                Map<Long, Coded> coded = ClusterVolumes.coded(topology);
-                open.removeIf(id -> {
-                    boolean isSaved = (holders.containsKey(id) && savePlain(id, holders.get(id), shown))
-                            || (coded.containsKey(id) && saveCoded(id, coded.get(id)));
-                    if (isSaved) shown.add(1, 0);
+                Map<Long, EcVolume> erasureCoded = ClusterVolumes.ecVolumes(topology);
+                remaining.removeIf(id -> {
+                    boolean isSaved = (holders.containsKey(id) && savePlain(id, holders.get(id), display))
+                            || (erasureCoded.containsKey(id) && saveErasureCoded(id, erasureCoded.get(id)));
+                    if (isSaved) display.add(1, 0);
                     return isSaved;
                 });
             }
         }
-        return open;
+        return remaining;
     }
 
-    private boolean savePlain(long id, List<ServerAddress> holders, Progress shown) {
+    private boolean savePlain(long id, List<ServerAddress> holders, Progress display) {
         for (ServerAddress holder : holders) {
             long[] received = new long[1];
             try {
                 copiedBytes += saved.volumes().update(id(id), holder, (bytes, _) -> {
-                    shown.add(0, bytes - received[0]);
+                    display.add(0, bytes - received[0]);
                     received[0] = bytes;
                 }).copiedBytes();
                 return true;
             } catch (IOException failed) {
-                say.accept(String.valueOf(failed.getMessage()));
+                log.accept(String.valueOf(failed.getMessage()));
             }
         }
         return false;
     }
 
-    private boolean saveCoded(long number, Coded coded) {
+    private boolean saveErasureCoded(long number, EcVolume erasureCoded) {
         try {
             VolumeId id = id(number);
-            VolumeName name = new VolumeName(new CollectionName(coded.collection()), id);
-            ShardBackup.Copy copy = shards.copy(name, coded.shards(), saved.volumes().encoderRun(id));
-            if (copy.plain().isPresent()) copiedBytes += saved.volumes().take(copy.plain().get()).copiedBytes();
+            VolumeName name = new VolumeName(new CollectionName(erasureCoded.collection()), id);
+            ShardBackup.Copy copy = shards.copy(name, erasureCoded.shards(), saved.volumes().encoderRun(id));
+            if (copy.plain().isPresent()) copiedBytes += saved.volumes().adopt(copy.plain().get()).copiedBytes();
             saved.volumes().delete(id, copy.deletedKeys());
             return true;
         } catch (IOException failed) {
-            say.accept("volume " + number + ": " + failed.getMessage());
+            log.accept("volume " + number + ": " + failed.getMessage());
             return false;
         }
     }
@@ -180,19 +180,19 @@ final class ClusterBackup {
      * @return whether the backup has the data for all entries
      */
     private boolean revise(Set<Long> volumes) throws IOException {
-        Revision revision = saved.names().revise(filer, volumes);
+        Revision revision = saved.metadata().revise(filer, volumes);
         Set<Long> failed = new TreeSet<>();
-        for (int i = 1; i < MOST_REVISIONS && !revision.newVolumes().isEmpty(); i++) {
+        for (int i = 1; i < MAX_REVISIONS && !revision.newVolumes().isEmpty(); i++) {
             volumes.addAll(revision.newVolumes());
             failed.removeAll(revision.newVolumes());
             failed.addAll(save(revision.newVolumes()));
             // Entries with data in these volumes are not re-read, so only this set records that their data is missing.
             volumes.removeAll(failed);
-            revision = saved.names().revise(filer, volumes);
+            revision = saved.metadata().revise(filer, volumes);
         }
-        revision.lost().forEach(path -> say.accept("data for " + path + " is missing in the cluster itself"));
-        if (!revision.newVolumes().isEmpty()) say.accept("some files were replaced faster than they could be saved; run the backup again");
-        if (!failed.isEmpty()) say.accept("failed to save these volumes, which replaced files reference: " + failed + "; run the backup again");
+        revision.lost().forEach(path -> log.accept("data for " + path + " is missing in the cluster itself"));
+        if (!revision.newVolumes().isEmpty()) log.accept("some files were replaced faster than they could be saved; run the backup again");
+        if (!failed.isEmpty()) log.accept("failed to save these volumes, which replaced files reference: " + failed + "; run the backup again");
         return revision.lost().isEmpty() && revision.newVolumes().isEmpty() && failed.isEmpty();
     }
 }

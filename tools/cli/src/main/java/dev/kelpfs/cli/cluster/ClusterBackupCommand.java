@@ -6,9 +6,9 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.json.JsonObject;
@@ -28,7 +28,7 @@ import java.util.concurrent.Executors;
 public final class ClusterBackupCommand implements Command {
     static final Flag DIRECTORY = Flag.text("dir", "", "backup directory");
     static final Flag FILER = Flag.text("filer", "localhost:8888", "filer address");
-    private static final FlagTable FLAGS = FlagTable.of(List.of(ClusterFlags.MASTER, FILER, DIRECTORY, OutputForm.FLAG));
+    private static final FlagTable FLAGS = FlagTable.of(List.of(ClusterFlags.MASTER, FILER, DIRECTORY, OutputFormat.FLAG));
 
     @Override
     public String name() {
@@ -77,8 +77,8 @@ public final class ClusterBackupCommand implements Command {
         return tool.run(() -> backUp(invocation, tool));
     }
 
-    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        OutputForm form = OutputForm.of(invocation);
+    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        OutputFormat form = OutputFormat.of(invocation);
         ClientOptions cluster = ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
@@ -87,19 +87,19 @@ public final class ClusterBackupCommand implements Command {
                 SavedCluster saved = SavedCluster.open(invocation.context(), directory(invocation), channels);
                 ShardBackup shards = ShardBackup.open(saved.shards(), SavedCluster.environment(invocation.context()), channels)) {
             ClusterVolumes servers = new ClusterVolumes(cluster.masters(), channels);
-            ClusterBackup.Report report = new ClusterBackup(saved, filer, servers, shards, tool::say, invocation::progress).run();
+            ClusterBackup.Report report = new ClusterBackup(saved, filer, servers, shards, tool::printMessage, invocation::progress).run();
             invocation.context().out().println(text(form, report));
             return report.isComplete();
         }
     }
 
-    static Path directory(Invocation invocation) throws WrongArgumentsException {
+    static Path directory(Invocation invocation) throws InvalidArgumentsException {
         String text = invocation.flags().text(DIRECTORY.name());
-        if (text.isEmpty()) throw new WrongArgumentsException("missing -dir; specify the backup directory");
+        if (text.isEmpty()) throw new InvalidArgumentsException("missing -dir; specify the backup directory");
         return LocalPath.of(text);
     }
 
-    private static String text(OutputForm form, ClusterBackup.Report report) {
+    private static String text(OutputFormat form, ClusterBackup.Report report) {
         return switch (form) {
             case TEXT -> "saved " + report.names() + " entries and " + report.volumes() + " volumes, copied " + report.copiedBytes() + " bytes";
             case JSON -> JsonObject.of(json -> json.put("names", report.names()).put("volumes", report.volumes())

@@ -2,7 +2,7 @@ package dev.kelpfs.cli.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkManifests;
-import dev.kelpfs.cli.cluster.ClusterVolumes.Place;
+import dev.kelpfs.cli.cluster.ClusterVolumes.TargetDisk;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
@@ -35,16 +35,16 @@ import java.util.stream.Collectors;
  */
 final class ClusterRestore {
     /** Directories that filers and gateways create automatically. Files in them are overwritten. */
-    private static final Set<String> OWN_DIRECTORIES = Set.of("/etc", "/topics", "/buckets");
-    private static final Duration PAUSE = Duration.ofMillis(200);
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Set<String> SYSTEM_DIRECTORIES = Set.of("/etc", "/topics", "/buckets");
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(5);
 
     private final SavedCluster saved;
     private final FilerClient filer;
     private final ClusterVolumes servers;
     private final VolumeUpload upload;
     private final ProcessContext context;
-    private long names;
+    private long entryCount;
     private long restored;
     private long lost;
 
@@ -62,24 +62,24 @@ final class ClusterRestore {
      * @return false if file data is missing and must not be skipped. Nothing has been changed in that case, unless the
      *     loss only shows in a very large file's chunk manifest, which can be read only after the volumes are restored
      */
-    boolean run(boolean skipsLost, Consumer<String> say) throws IOException {
+    boolean run(boolean skipsLost, Consumer<String> log) throws IOException {
         ClusterTopology topology = servers.topology();
-        ByteString backup = saved.names().digest();
+        ByteString backup = saved.metadata().digest();
         Optional<RestoreProgress> earlier = RestoreProgress.load(filer);
         if (earlier.isPresent() && !earlier.get().backup().equals(backup)) {
             throw new IOException("this cluster holds a partial restore of a different backup;" + " resume that restore, or use a new cluster");
         }
         if (earlier.isEmpty()) requireEmpty(topology);
-        if (saved.rollBack()) say.accept("the last cluster.backup run did not complete; restoring the previous backup");
-        saved.names().read(record -> {
-            names++;
+        if (saved.rollBack()) log.accept("the last cluster.backup run did not complete; restoring the previous backup");
+        saved.metadata().read(record -> {
+            entryCount++;
             if (!saved.hasAll(record.getEntry().getChunksList())) reportLost(record);
         });
         if (lost > 0 && !skipsLost) {
-            say.accept("the data of these " + lost + " files is missing from the backup; nothing was restored. Use -skipLost to restore the other" + " files");
+            log.accept("the data of these " + lost + " files is missing from the backup; nothing was restored. Use -skipLost to restore the other" + " files");
             return false;
         }
-        if (earlier.isPresent()) say.accept("resuming a partial restore of this backup");
+        if (earlier.isPresent()) log.accept("resuming a partial restore of this backup");
         // Reading the metadata took a while: the cluster may be in use by now, or the master may know more of the
         // volumes from an earlier run.
         ClusterTopology now = servers.topology();
@@ -89,8 +89,8 @@ final class ClusterRestore {
         }
         int volumes = sendVolumes(now);
         lost = 0;
-        try (Progress progress = context.progress().start("restoring metadata", "entries", false).of(names, 0)) {
-            createNames(backup, earlier, skipsLost, progress);
+        try (Progress progress = context.progress().start("restoring metadata", "entries", false).withTotal(entryCount, 0)) {
+            createEntries(backup, earlier, skipsLost, progress);
         }
         context.out().println("restored " + restored + " entries and " + volumes + " volumes" + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
         if (lost > 0 && !skipsLost) return false;
@@ -100,12 +100,12 @@ final class ClusterRestore {
     }
 
     /** Creates the entries that an earlier run has not already created. */
-    private void createNames(ByteString backup, Optional<RestoreProgress> earlier, boolean skipsLost, Progress progress)
+    private void createEntries(ByteString backup, Optional<RestoreProgress> earlier, boolean skipsLost, Progress progress)
             throws IOException {
-        long done = earlier.map(RestoreProgress::names).orElse(0L);
-        Set<String> touched = earlier.isPresent() ? earlier.get().touched(saved.names(), filer) : Set.of();
+        long done = earlier.map(RestoreProgress::entries).orElse(0L);
+        Set<String> touched = earlier.isPresent() ? earlier.get().touched(saved.metadata(), filer) : Set.of();
         long[] number = new long[1];
-        saved.names().read(record -> {
+        saved.metadata().read(record -> {
             long index = number[0]++;
             progress.counted(index);
             boolean isDone = index < done || touched.contains(path(record));
@@ -115,8 +115,8 @@ final class ClusterRestore {
             }
             // Do not checkpoint past lost files, so that the next run reports them again, unless they are being
             // skipped.
-            boolean isStep = index % RestoreProgress.STEP == 0 && index > done;
-            if (isStep && (lost == 0 || skipsLost)) RestoreProgress.store(filer, backup, index);
+            boolean isCheckpoint = index % RestoreProgress.CHECKPOINT_INTERVAL == 0 && index > done;
+            if (isCheckpoint && (lost == 0 || skipsLost)) RestoreProgress.store(filer, backup, index);
             create(record, earlier.isPresent());
         });
     }
@@ -135,17 +135,17 @@ final class ClusterRestore {
         // others.
         List<VolumeFiles> volumes = saved.volumes().volumes().stream()
                 .sorted(Comparator.comparing((VolumeFiles files) -> files.name().id()).reversed()).toList();
-        Map<Long, List<ServerAddress>> there = ClusterVolumes.holders(topology);
+        Map<Long, List<ServerAddress>> existing = ClusterVolumes.holders(topology);
         List<VolumeFiles> missing = new ArrayList<>();
         for (VolumeFiles volume : volumes) {
-            List<ServerAddress> holders = there.get(volume.name().id().value());
+            List<ServerAddress> holders = existing.get(volume.name().id().value());
             if (holders == null) missing.add(volume);
             else requireSent(volume.name().id(), holders.getFirst());
         }
-        List<Place> places = ClusterVolumes.places(topology, missing.size());
+        List<TargetDisk> places = ClusterVolumes.targetDisks(topology, missing.size());
         long bytes = 0;
         for (VolumeFiles volume : missing) bytes += upload.bytes(volume);
-        try (Progress progress = context.progress().start("uploading volumes", "volumes", false).of(missing.size(), bytes)) {
+        try (Progress progress = context.progress().start("uploading volumes", "volumes", false).withTotal(missing.size(), bytes)) {
             for (int i = 0; i < missing.size(); i++) {
                 send(missing.get(i), places.get(i), progress);
                 progress.add(1, 0);
@@ -156,20 +156,20 @@ final class ClusterRestore {
         return volumes.size();
     }
 
-    private void send(VolumeFiles files, Place place, Progress progress) throws IOException {
+    private void send(VolumeFiles files, TargetDisk place, Progress progress) throws IOException {
         try {
             upload.send(files, place, bytes -> progress.add(0, bytes));
-        } catch (IOException refused) {
+        } catch (IOException failure) {
             // An earlier run may have uploaded it just before exiting, before the master learned of it.
-            if (!isOn(place.server(), files.name().id(), refused)) throw refused;
+            if (!isOn(place.server(), files.name().id(), failure)) throw failure;
         }
     }
 
-    private boolean isOn(ServerAddress server, VolumeId volume, IOException refused) {
+    private boolean isOn(ServerAddress server, VolumeId volume, IOException failure) {
         try {
             return saved.volumes().isOn(server, volume);
         } catch (IOException unknown) {
-            refused.addSuppressed(unknown);
+            failure.addSuppressed(unknown);
             return false;
         }
     }
@@ -189,9 +189,9 @@ final class ClusterRestore {
         }
         for (Entry entry : filer.list("/", "", "", 10)) {
             String path = "/" + entry.getName();
-            boolean isOwn = OWN_DIRECTORIES.contains(path) && (path.equals("/etc") || filer.list(path, "", "", 2).stream()
-                    .allMatch(below -> below.getName().equals(".system")));
-            if (!isOwn) throw new IOException("the filer already has files, such as " + path + "; restore into a new cluster");
+            boolean isSystem = SYSTEM_DIRECTORIES.contains(path) && (path.equals("/etc") || filer.list(path, "", "", 2).stream()
+                    .allMatch(child -> child.getName().equals(".system")));
+            if (!isSystem) throw new IOException("the filer already has files, such as " + path + "; restore into a new cluster");
         }
     }
 
@@ -205,14 +205,14 @@ final class ClusterRestore {
      * anything else is stored.
      */
     private void awaitVolumes(List<VolumeFiles> volumes) throws IOException {
-        Set<Long> wanted = volumes.stream().map(files -> Long.parseLong(files.name().id().toString())).collect(Collectors.toSet());
+        Set<Long> expected = volumes.stream().map(files -> Long.parseLong(files.name().id().toString())).collect(Collectors.toSet());
         long start = context.ticker().nanos();
-        while (!ClusterVolumes.holders(servers.topology()).keySet().containsAll(wanted)) {
-            if (context.ticker().since(start).compareTo(LIMIT) > 0) {
-                throw new IOException("the master still does not know all restored volumes after " + LIMIT.toMinutes() + " minutes");
+        while (!ClusterVolumes.holders(servers.topology()).keySet().containsAll(expected)) {
+            if (context.ticker().since(start).compareTo(REGISTRATION_TIMEOUT) > 0) {
+                throw new IOException("the master still does not know all restored volumes after " + REGISTRATION_TIMEOUT.toMinutes() + " minutes");
             }
             try {
-                context.ticker().sleep(PAUSE);
+                context.ticker().sleep(POLL_INTERVAL);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted before the metadata was restored");
@@ -220,7 +220,7 @@ final class ClusterRestore {
         }
     }
 
-    private void create(FullEntry record, boolean isContinued) throws IOException {
+    private void create(FullEntry record, boolean isResumed) throws IOException {
         List<FileChunk> chunks = record.getEntry().getChunksList();
         String path = path(record);
         boolean hasData = saved.hasAll(chunks);
@@ -234,11 +234,11 @@ final class ClusterRestore {
         }
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder().setDirectory(record.getDir()).setEntry(record.getEntry());
         // Keep entries that an earlier run restored, including any changes made since.
-        boolean keepsPresent = isContinued && !OWN_DIRECTORIES.contains(path) && !path.startsWith("/etc/");
+        boolean keepsExisting = isResumed && !SYSTEM_DIRECTORIES.contains(path) && !path.startsWith("/etc/");
         try {
-            filer.create(request.setOExcl(keepsPresent).build());
-        } catch (FilerException refused) {
-            if (!keepsPresent || refused.reason() != Reason.ALREADY_EXISTS) throw refused;
+            filer.create(request.setOExcl(keepsExisting).build());
+        } catch (FilerException failure) {
+            if (!keepsExisting || failure.reason() != Reason.ALREADY_EXISTS) throw failure;
         }
         restored++;
     }

@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
@@ -69,7 +69,7 @@ public final class ClusterRestoreCommand implements Command {
         return tool.run(() -> restore(invocation, tool));
     }
 
-    private static boolean restore(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean restore(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ClientOptions cluster = ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
@@ -79,7 +79,7 @@ public final class ClusterRestoreCommand implements Command {
             ClusterRestore restore = new ClusterRestore(
                     saved, filer, new ClusterVolumes(cluster.masters(), channels),
                     new VolumeUpload(invocation.context().disk().get(), channels), invocation.context());
-            return restore.run(invocation.flags().isOn(SKIPS_LOST.name()), tool::say);
+            return restore.run(invocation.flags().isOn(SKIPS_LOST.name()), tool::printMessage);
         }
     }
 }

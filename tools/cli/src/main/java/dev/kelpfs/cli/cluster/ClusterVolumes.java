@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /** Queries the masters about volumes and servers. */
 final class ClusterVolumes {
-    private static final int ANSWER_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private final List<ServerAddress> masters;
     private final RpcChannels channels;
@@ -51,7 +51,7 @@ final class ClusterVolumes {
         for (ServerAddress master : masters) {
             try {
                 return ClusterTopology.of(SeaweedGrpc.newBlockingStub(channels.to(master))
-                        .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+                        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .volumeList(VolumeListRequest.getDefaultInstance()), VolumeFilter.OFF);
             } catch (StatusRuntimeException failed) {
                 problem = notResponding(master, failed);
@@ -70,7 +70,7 @@ final class ClusterVolumes {
             Context.CancellableContext call = Context.current().withCancellation();
             Context before = call.attach();
             try {
-                return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+                return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .watchLeader(WatchLeaderRequest.getDefaultInstance()).next().getClusterId();
             } catch (StatusRuntimeException failed) {
                 if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return "";
@@ -96,7 +96,7 @@ final class ClusterVolumes {
         String problem = "";
         for (ServerAddress master : masters) {
             try {
-                return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+                return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .lookupVolume(request).getVolumeIdLocationsList().stream()
                         .filter(found -> SeaweedErrors.isUnknownVolume(found.getError()))
                         .map(found -> Long.valueOf(found.getVolumeOrFileId())).collect(Collectors.toSet());
@@ -120,36 +120,36 @@ final class ClusterVolumes {
     }
 
     /** An erasure-coded volume, with each server's shards as a {@link ShardBits} mask. */
-    record Coded(String collection, Map<ServerAddress, Integer> shards) {}
+    record EcVolume(String collection, Map<ServerAddress, Integer> shards) {}
 
     /** Returns the erasure-coded volumes by id. */
-    static Map<Long, Coded> coded(ClusterTopology topology) {
-        Map<Long, Coded> volumes = new TreeMap<>();
+    static Map<Long, EcVolume> ecVolumes(ClusterTopology topology) {
+        Map<Long, EcVolume> volumes = new TreeMap<>();
         topology.nodes().forEach(node -> node.disks().forEach(disk -> disk.ecVolumes().forEach(row ->
-                volumes.computeIfAbsent(row.id(), id -> new Coded(row.collection(), new LinkedHashMap<>())).shards()
+                volumes.computeIfAbsent(row.id(), id -> new EcVolume(row.collection(), new LinkedHashMap<>())).shards()
                         .merge(ServerAddress.parse(node.address()), ShardBits.of(row.shards()), (some, more) -> some | more))));
         return volumes;
     }
 
     /** The target disk for a volume. */
-    record Place(ServerAddress server, String diskType) {}
+    record TargetDisk(ServerAddress server, String diskType) {}
 
     /**
      * Spreads volumes across the disks with the most free slots.
      *
      * @throws IOException if there are not enough slots
      */
-    static List<Place> places(ClusterTopology topology, int volumes) throws IOException {
+    static List<TargetDisk> targetDisks(ClusterTopology topology, int volumes) throws IOException {
         record Disk(NodeView node, DiskView view, long[] free) {}
         List<Disk> disks = topology.nodes().flatMap(node -> node.disks().stream()
                 .map(disk -> new Disk(node, disk, new long[] {disk.usage().free()}))).toList();
-        List<Place> places = new ArrayList<>();
-        while (places.size() < volumes) {
+        List<TargetDisk> targetDisks = new ArrayList<>();
+        while (targetDisks.size() < volumes) {
             Disk best = disks.stream().max(Comparator.comparingLong(disk -> disk.free[0])).filter(disk -> disk.free[0] > 0)
-                    .orElseThrow(() -> new IOException("the backup has " + volumes + " volumes, but the servers have only " + places.size() + " free slots; start another volume server, or raise -max"));
+                    .orElseThrow(() -> new IOException("the backup has " + volumes + " volumes, but the servers have only " + targetDisks.size() + " free slots; start another volume server, or raise -max"));
             best.free[0]--;
-            places.add(new Place(ServerAddress.parse(best.node.address()), best.view.type()));
+            targetDisks.add(new TargetDisk(ServerAddress.parse(best.node.address()), best.view.type()));
         }
-        return places;
+        return targetDisks;
     }
 }

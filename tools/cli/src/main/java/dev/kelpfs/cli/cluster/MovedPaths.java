@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * during one round of lookups belong to the next round. Not thread-safe.
  */
 final class MovedPaths {
-    private static final int MOST_PATHS = 1_000_000;
+    private static final int MAX_PATHS = 1_000_000;
 
     private final FilerClient filer;
     /** The last round in which each path was renamed. */
@@ -51,10 +51,10 @@ final class MovedPaths {
             for (String path : change.paths()) {
                 latest.add(path);
                 paths.put(path, round);
-                if (change.isOfDirectory()) directories.put(path, round);
+                if (change.isDirectory()) directories.put(path, round);
             }
-            if (paths.size() > MOST_PATHS) {
-                throw new IOException("more than " + MOST_PATHS + " files were renamed while the metadata was being saved;" + " keeping the previous backup. Retry when there are fewer renames");
+            if (paths.size() > MAX_PATHS) {
+                throw new IOException("more than " + MAX_PATHS + " files were renamed while the metadata was being saved;" + " keeping the previous backup. Retry when there are fewer renames");
             }
         });
         return !latest.isEmpty();
@@ -88,7 +88,7 @@ final class MovedPaths {
      * @param gone their paths at an earlier time
      * @param nanos that time, as reported by {@link FilerClient#latestChangeNanos}
      */
-    static NavigableSet<String> now(NavigableSet<String> gone, long nanos, FilerClient filer) throws IOException {
+    static NavigableSet<String> currentPaths(NavigableSet<String> gone, long nanos, FilerClient filer) throws IOException {
         NavigableSet<String> present = new TreeSet<>();
         if (gone.isEmpty()) return present;
         PastChanges.visit(filer, nanos, change -> {
@@ -96,7 +96,7 @@ final class MovedPaths {
             String from = change.paths().getFirst();
             String to = change.paths().getLast();
             if (present.remove(from) || gone.contains(from)) present.add(to);
-            if (!change.isOfDirectory()) return;
+            if (!change.isDirectory()) return;
             // '0' is the character after '/'.
             List<String> moved = List.copyOf(present.subSet(from + "/", from + "0"));
             moved.forEach(present::remove);

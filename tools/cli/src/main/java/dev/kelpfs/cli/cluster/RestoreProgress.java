@@ -21,9 +21,9 @@ import java.util.Set;
  *     too
  * @param changeNanos {@link FilerClient#latestChangeNanos} before the first of those next entries
  */
-record RestoreProgress(ByteString backup, long names, long changeNanos) {
+record RestoreProgress(ByteString backup, long entries, long changeNanos) {
     /** Number of entries between checkpoints. */
-    static final int STEP = 1000;
+    static final int CHECKPOINT_INTERVAL = 1000;
     private static final ByteString KEY = ByteString.copyFromUtf8("cluster.restore");
 
     /** Loads the checkpoint, or returns empty if no restore has started. */
@@ -36,8 +36,8 @@ record RestoreProgress(ByteString backup, long names, long changeNanos) {
         return Optional.of(new RestoreProgress(value.substring(0, numbers), end.getLong(), end.getLong()));
     }
 
-    static void store(FilerClient filer, ByteString backup, long names) throws IOException {
-        ByteBuffer numbers = ByteBuffer.allocate(2 * Long.BYTES).putLong(names).putLong(filer.latestChangeNanos()).flip();
+    static void store(FilerClient filer, ByteString backup, long entries) throws IOException {
+        ByteBuffer numbers = ByteBuffer.allocate(2 * Long.BYTES).putLong(entries).putLong(filer.latestChangeNanos()).flip();
         filer.putValue(KEY, backup.concat(ByteString.copyFrom(numbers)));
     }
 
@@ -49,11 +49,11 @@ record RestoreProgress(ByteString backup, long names, long changeNanos) {
      * Returns the paths that were restored after the checkpoint and have since been modified, renamed or deleted by a
      * client.
      */
-    Set<String> touched(SavedNames saved, FilerClient filer) throws IOException {
+    Set<String> touched(SavedMetadata saved, FilerClient filer) throws IOException {
         Map<String, Entry> next = new HashMap<>();
         long[] number = new long[1];
         saved.read(record -> {
-            if (number[0] >= names && number[0] < names + STEP) {
+            if (number[0] >= entries && number[0] < entries + CHECKPOINT_INTERVAL) {
                 next.put(EntryWalk.join(record.getDir(), record.getEntry().getName()), record.getEntry());
             }
             number[0]++;
@@ -63,14 +63,14 @@ record RestoreProgress(ByteString backup, long names, long changeNanos) {
             if (change.before().isEmpty()) return;
             String path = change.before().get().path();
             Entry before = change.before().get().entry();
-            boolean isLeft = change.isRename() || change.after().isEmpty() || !hasSameData(before, change.after().get().entry());
+            boolean isReplaced = change.isRename() || change.after().isEmpty() || !hasSameData(before, change.after().get().entry());
             // The data must match, because the change may have removed an unrelated entry that blocked the restore.
-            if (isLeft && next.containsKey(path) && hasSameData(before, next.get(path))) touched.add(path);
+            if (isReplaced && next.containsKey(path) && hasSameData(before, next.get(path))) touched.add(path);
         });
         return touched;
     }
 
     private static boolean hasSameData(Entry one, Entry other) {
-        return one.getIsDirectory() == other.getIsDirectory() && SavedNames.ids(one).equals(SavedNames.ids(other));
+        return one.getIsDirectory() == other.getIsDirectory() && SavedMetadata.ids(one).equals(SavedMetadata.ids(other));
     }
 }

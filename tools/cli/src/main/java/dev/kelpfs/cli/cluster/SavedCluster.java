@@ -31,13 +31,13 @@ final class SavedCluster implements AutoCloseable {
     private final Disk disk;
     private final Path directory;
     private final VolumeBackup volumes;
-    private final SavedNames names;
+    private final SavedMetadata metadata;
 
     private SavedCluster(Disk disk, Path directory, VolumeBackup volumes) {
         this.disk = disk;
         this.directory = directory;
         this.volumes = volumes;
-        this.names = new SavedNames(disk, directory, volumes);
+        this.metadata = new SavedMetadata(disk, directory, volumes);
     }
 
     /**
@@ -66,19 +66,19 @@ final class SavedCluster implements AutoCloseable {
         return volumes;
     }
 
-    SavedNames names() {
-        return names;
+    SavedMetadata metadata() {
+        return metadata;
     }
 
     /** Starts a backup. Must be called before any volume is modified. */
     void begin() throws IOException {
-        if (names.exist()) volumes.setSavepoint(savepoint());
+        if (metadata.exists()) volumes.setSavepoint(savepoint());
         else volumes.releaseSavepoint();
     }
 
     /** Commits everything saved since {@link #begin} as the new backup. */
     void complete() throws IOException {
-        names.complete();
+        metadata.complete();
         volumes.releaseSavepoint();
     }
 
@@ -88,7 +88,7 @@ final class SavedCluster implements AutoCloseable {
      * @return whether a later backup had been started
      */
     boolean rollBack() throws IOException {
-        return names.exist() && volumes.rollBack(savepoint());
+        return metadata.exists() && volumes.rollBack(savepoint());
     }
 
     /**
@@ -96,7 +96,7 @@ final class SavedCluster implements AutoCloseable {
      * refers to metadata that no longer exists and is ignored.
      */
     private String savepoint() throws IOException {
-        return HexFormat.of().formatHex(names.digest().toByteArray());
+        return HexFormat.of().formatHex(metadata.digest().toByteArray());
     }
 
     /**
@@ -132,10 +132,10 @@ final class SavedCluster implements AutoCloseable {
     }
 
     /** Reads up to {@code maxBytes} from the end of a file. */
-    static ByteString read(Disk disk, Path path, int most) throws IOException {
+    static ByteString read(Disk disk, Path path, int maxBytes) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
-            ByteBuffer end = ByteBuffer.allocate((int) Math.min(most, size));
+            ByteBuffer end = ByteBuffer.allocate((int) Math.min(maxBytes, size));
             while (end.hasRemaining()) {
                 if (file.read(end, size - end.remaining()) <= 0) throw new IOException(path + " was truncated while being read");
             }

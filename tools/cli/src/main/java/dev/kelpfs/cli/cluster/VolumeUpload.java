@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.cli.cluster.ClusterVolumes.Place;
+import dev.kelpfs.cli.cluster.ClusterVolumes.TargetDisk;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
@@ -33,7 +33,7 @@ import java.util.function.LongConsumer;
 final class VolumeUpload {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int MAX_HOURS = 24;
-    private static final int SILENCE_MINUTES = 5;
+    private static final int IDLE_TIMEOUT_MINUTES = 5;
 
     private final Disk disk;
     private final RpcChannels channels;
@@ -64,30 +64,30 @@ final class VolumeUpload {
      * @param listener called with the size of each piece that is sent
      * @throws IOException if the server rejects the volume or is out of space
      */
-    void send(VolumeFiles files, Place place, LongConsumer watcher) throws IOException {
-        for (Map.Entry<String, Path> file : present(files)) send(files, file.getKey(), file.getValue(), place, watcher);
+    void send(VolumeFiles files, TargetDisk target, LongConsumer listener) throws IOException {
+        for (Map.Entry<String, Path> file : present(files)) send(files, file.getKey(), file.getValue(), target, listener);
         try {
-            VolumeServerGrpc.newBlockingStub(channels.to(place.server())).withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS)
+            VolumeServerGrpc.newBlockingStub(channels.to(target.server())).withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS)
                     .volumeEcShardsToVolume(VolumeEcShardsToVolumeRequest.newBuilder()
                             .setVolumeId(files.name().id().bits()).setCollection(files.name().collection().text())
-                            .setFromStaged(true).setDiskType(place.diskType()).build());
-        } catch (StatusRuntimeException refused) {
-            throw refused(files, place, GrpcStatusText.of(refused.getStatus()));
+                            .setFromStaged(true).setDiskType(target.diskType()).build());
+        } catch (StatusRuntimeException rejected) {
+            throw rejected(files, target, GrpcStatusText.of(rejected.getStatus()));
         }
     }
 
-    private static IOException refused(VolumeFiles files, Place place, String reason) {
-        return new IOException(place.server() + " rejected volume " + files.name().id() + ": " + reason);
+    private static IOException rejected(VolumeFiles files, TargetDisk target, String reason) {
+        return new IOException(target.server() + " rejected volume " + files.name().id() + ": " + reason);
     }
 
-    private void send(VolumeFiles files, String suffix, Path path, Place place, LongConsumer watcher) throws IOException {
-        Sending call = new Sending();
-        VolumeServerGrpc.newStub(channels.to(place.server())).withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS).receiveFile(call);
+    private void send(VolumeFiles files, String suffix, Path path, TargetDisk target, LongConsumer listener) throws IOException {
+        UploadCall call = new UploadCall();
+        VolumeServerGrpc.newStub(channels.to(target.server())).withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS).receiveFile(call);
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
             call.send(ReceiveFileRequest.newBuilder().setInfo(ReceiveFileInfo.newBuilder()
                     .setVolumeId(files.name().id().bits()).setCollection(files.name().collection().text()).setExt(suffix)
-                    .setFileSize(size).setDiskType(place.diskType())).build());
+                    .setFileSize(size).setDiskType(target.diskType())).build());
             for (long sent = 0; sent < size; ) {
                 ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, size - sent));
                 while (piece.hasRemaining()) {
@@ -95,12 +95,12 @@ final class VolumeUpload {
                 }
                 call.send(ReceiveFileRequest.newBuilder().setFileContent(ByteString.copyFrom(piece.flip())).build());
                 sent += piece.limit();
-                watcher.accept(piece.limit());
+                listener.accept(piece.limit());
             }
             ReceiveFileResponse response = call.end();
-            if (!response.getError().isEmpty()) throw refused(files, place, response.getError());
+            if (!response.getError().isEmpty()) throw rejected(files, target, response.getError());
         } catch (ExecutionException | TimeoutException failed) {
-            throw refused(files, place, String.valueOf(failed.getMessage()));
+            throw rejected(files, target, String.valueOf(failed.getMessage()));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while uploading " + path);
@@ -110,7 +110,7 @@ final class VolumeUpload {
     }
 
     /** One streaming call that respects the server's backpressure. */
-    private static final class Sending implements ClientResponseObserver<ReceiveFileRequest, ReceiveFileResponse> {
+    private static final class UploadCall implements ClientResponseObserver<ReceiveFileRequest, ReceiveFileResponse> {
         private final CompletableFuture<ReceiveFileResponse> response = new CompletableFuture<>();
         private final Semaphore changes = new Semaphore(0);
         private final CompletableFuture<ClientCallStreamObserver<ReceiveFileRequest>> requests = new CompletableFuture<>();
@@ -127,8 +127,8 @@ final class VolumeUpload {
                     String error = response.get().getError();
                     throw new ExecutionException(error.isEmpty() ? "the server ended the call early" : error, null);
                 }
-                if (!changes.tryAcquire(SILENCE_MINUTES, TimeUnit.MINUTES)) {
-                    throw new TimeoutException("the server accepted no data for " + SILENCE_MINUTES + " minutes");
+                if (!changes.tryAcquire(IDLE_TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+                    throw new TimeoutException("the server accepted no data for " + IDLE_TIMEOUT_MINUTES + " minutes");
                 }
             }
             requests.join().onNext(message);
@@ -136,7 +136,7 @@ final class VolumeUpload {
 
         ReceiveFileResponse end() throws InterruptedException, ExecutionException, TimeoutException {
             requests.join().onCompleted();
-            return response.get(SILENCE_MINUTES, TimeUnit.MINUTES);
+            return response.get(IDLE_TIMEOUT_MINUTES, TimeUnit.MINUTES);
         }
 
         void cancel() {
@@ -144,8 +144,8 @@ final class VolumeUpload {
         }
 
         @Override
-        public void onNext(ReceiveFileResponse answer) {
-            response.complete(answer);
+        public void onNext(ReceiveFileResponse result) {
+            response.complete(result);
             changes.release();
         }
 

@@ -7,10 +7,10 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.console.why.Check;
 import dev.kelpfs.console.why.Check.Verdict;
-import dev.kelpfs.console.why.RefusedRequest;
+import dev.kelpfs.console.why.RejectedRequest;
 import dev.kelpfs.console.why.WhyPage;
 import dev.kelpfs.console.why.WriteChecks;
 import dev.kelpfs.core.ServerAddress;
@@ -38,7 +38,7 @@ import java.util.concurrent.Executors;
 
 /** The {@code weed why} command, which diagnoses why a write fails. The console has an equivalent page. */
 public final class WhyCommand implements Command {
-    private static final Duration MASTERS_WAIT = Duration.ofSeconds(10);
+    private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
@@ -87,19 +87,19 @@ public final class WhyCommand implements Command {
         return tool.run(() -> print(checks(invocation, tool), invocation));
     }
 
-    private static List<Check> checks(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static List<Check> checks(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         String path = invocation.flags().text("path");
-        if (path.isEmpty()) throw new WrongArgumentsException("missing -path; specify a bucket, a path or a request id");
-        boolean isRequest = RefusedRequest.isId(path);
-        EntryPath where;
+        if (path.isEmpty()) throw new InvalidArgumentsException("missing -path; specify a bucket, a path or a request id");
+        boolean isRequest = RejectedRequest.isId(path);
+        EntryPath target;
         ClientTls tls;
         try {
-            where = isRequest ? EntryPath.ROOT : WhyPage.path(path);
-            tls = ClusterAccess.tls(invocation, tool::say);
-        } catch (EntryPathException wrong) {
-            throw new WrongArgumentsException("-path: " + wrong.getMessage());
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+            target = isRequest ? EntryPath.ROOT : WhyPage.path(path);
+            tls = ClusterAccess.tls(invocation, tool::printMessage);
+        } catch (EntryPathException invalid) {
+            throw new InvalidArgumentsException("-path: " + invalid.getMessage());
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
         // Fail fast if no filer responds; the file tree below would wait longer.
         FilerAccess.connect(invocation, tool, "filer").close();
@@ -109,23 +109,23 @@ public final class WhyCommand implements Command {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, tls)) {
             MasterRpc masters = new MasterRpc(
-                    files.masters(), channels, invocation.context().ticker(), Sleeper.sleeping(), MASTERS_WAIT);
+                    files.masters(), channels, invocation.context().ticker(), Sleeper.sleeping(), MASTER_TIMEOUT);
             Identities users = StoredIdentities.read(files, invocation.context().clock(), invocation.context().random().get());
             WriteChecks checks = new WriteChecks(files, () -> users, masters);
-            if (!isRequest) return checks.of(where, invocation.flags().text("user"));
-            RefusedRequest refused = checks.refused(path).orElseThrow(() -> new IOException(
+            if (!isRequest) return checks.of(target, invocation.flags().text("user"));
+            RejectedRequest refused = checks.rejected(path).orElseThrow(() -> new IOException(
                     "no rejected request with id " + path + " found; S3 gateways keep them for one hour"));
-            tool.say(refused.text() + ", at " + refused.time() + ". Current state:");
+            tool.printMessage(refused.text() + ", at " + refused.time() + ". Current state:");
             return checks.of(refused);
         }
     }
 
-    private static boolean print(List<Check> checks, Invocation invocation) throws WrongArgumentsException {
+    private static boolean print(List<Check> checks, Invocation invocation) throws InvalidArgumentsException {
         PrintStream out = invocation.context().out();
-        String form = invocation.flags().text("o");
-        if (!form.equals("text") && !form.equals("json")) throw new WrongArgumentsException("-o must be text or json, got " + form);
+        String format = invocation.flags().text("o");
+        if (!format.equals("text") && !format.equals("json")) throw new InvalidArgumentsException("-o must be text or json, got " + format);
         for (Check check : checks) {
-            if (form.equals("json")) {
+            if (format.equals("json")) {
                 out.println(new JsonObject().put("question", check.question()).put("verdict", check.verdict().text())
                         .put("reason", check.reason()).put("next", check.nextStep()));
             } else {

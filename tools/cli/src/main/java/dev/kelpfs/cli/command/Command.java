@@ -26,7 +26,7 @@ public interface Command {
     }
 
     /** Returns whether this release supports the command. */
-    default boolean isBuilt() {
+    default boolean isSupported() {
         return true;
     }
 

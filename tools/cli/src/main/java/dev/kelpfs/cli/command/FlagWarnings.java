@@ -19,11 +19,11 @@ public final class FlagWarnings {
         List<String> notices = new ArrayList<>();
         for (Flag flag : flags.changed()) {
             switch (flag.support()) {
-                case FeatureStatus.Works _ -> { }
-                case FeatureStatus.Later(var what) ->
+                case FeatureStatus.Supported _ -> { }
+                case FeatureStatus.Ignored(var what) ->
                     notices.add("-" + flag.name() + " has no effect yet: this release has no " + what);
                 case FeatureStatus.Unneeded(var why) -> notices.add("-" + flag.name() + " has no effect: " + why);
-                case FeatureStatus.Refused(var what) -> throw new StartException(
+                case FeatureStatus.Rejected(var what) -> throw new StartException(
                         "-" + flag.name() + " is set, but this release has no " + what + "; refusing to start without it");
             }
         }

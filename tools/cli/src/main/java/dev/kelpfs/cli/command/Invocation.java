@@ -21,7 +21,7 @@ public record Invocation(FlagValues global, FlagValues flags, List<String> argum
      *
      * @param unit the unit being counted, such as "files"; empty to count only bytes
      */
-    public Progress progress(String what, String things) {
-        return context.progress().start(what, things, flags.isGiven("o") && flags.text("o").equals("json"));
+    public Progress progress(String task, String unit) {
+        return context.progress().start(task, unit, flags.isGiven("o") && flags.text("o").equals("json"));
     }
 }

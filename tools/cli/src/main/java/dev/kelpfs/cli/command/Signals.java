@@ -10,7 +10,7 @@ public interface Signals {
      *
      * @return false if the process was started with HUP ignored, so that it is never delivered
      */
-    boolean take(Runnable reload);
+    boolean install(Runnable reload);
 
     /** Releases {@link #awaitStop}, as a signal would. */
     void stop();
@@ -23,5 +23,5 @@ public interface Signals {
      *
      * @return whether a stop was requested
      */
-    boolean awaitStop(Duration limit) throws InterruptedException;
+    boolean awaitStop(Duration timeout) throws InterruptedException;
 }

@@ -5,7 +5,7 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.flags.FlagTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,13 +74,13 @@ public final class AutocompleteCommand implements Command {
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> {
             List<String> arguments = invocation.arguments();
-            if (arguments.size() > 1) throw new WrongArgumentsException("expected one of bash, zsh, fish or install");
+            if (arguments.size() > 1) throw new InvalidArgumentsException("expected one of bash, zsh, fish or install");
             String action = arguments.isEmpty() ? INSTALL : arguments.getFirst();
             if (action.equals(INSTALL)) {
                 install(invocation, tool);
                 return true;
             }
-            CompletionShell shell = CompletionShell.named(action).orElseThrow(() -> new WrongArgumentsException(
+            CompletionShell shell = CompletionShell.named(action).orElseThrow(() -> new InvalidArgumentsException(
                     "no completion script for \"" + action + "\"; expected one of bash, zsh, fish or install"));
             invocation.context().out().print(script(shell));
             return true;
@@ -92,9 +92,9 @@ public final class AutocompleteCommand implements Command {
     }
 
     private void install(Invocation invocation, ToolRun tool) throws IOException {
-        String program = invocation.context().environment().getOrDefault("SHELL", "");
-        CompletionShell shell = CompletionShell.named(program).orElseThrow(() -> new IOException(
-                "no completion script for your shell (SHELL is \"" + program + "\"); print one with weed autocomplete bash, zsh or fish"));
+        String shellPath = invocation.context().environment().getOrDefault("SHELL", "");
+        CompletionShell shell = CompletionShell.named(shellPath).orElseThrow(() -> new IOException(
+                "no completion script for your shell (SHELL is \"" + shellPath + "\"); print one with weed autocomplete bash, zsh or fish"));
         Path home = invocation.context().home()
                 .orElseThrow(() -> new IOException("cannot determine your home directory; print the script and install it manually"));
         Path file = shell.file(home);
@@ -103,6 +103,6 @@ public final class AutocompleteCommand implements Command {
         }
         Files.createDirectories(file.getParent());
         Files.writeString(file, script(shell));
-        tool.say("wrote " + file + "; " + shell.nextStep());
+        tool.printMessage("wrote " + file + "; " + shell.nextStep());
     }
 }

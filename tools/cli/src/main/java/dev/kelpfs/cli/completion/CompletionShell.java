@@ -83,33 +83,33 @@ enum CompletionShell {
         String script(CompletionWords words) {
             StringBuilder script = new StringBuilder(MARK).append("\ncomplete -c weed -f\n");
             String none = "not __fish_seen_subcommand_from " + names(words);
-            words.globalFlags().forEach(word -> script.append(line(none, word)));
+            words.globalFlags().forEach(shellName -> script.append(line(none, shellName)));
             for (Entry command : words.commands()) {
                 script.append("complete -c weed -n '").append(none).append("' -a '").append(command.name()).append("' -d '")
                         .append(quoted(command.summary())).append("'\n");
                 String chosen = "__fish_seen_subcommand_from " + command.name();
                 script.append("complete -c weed -n '").append(chosen).append("' -F\n");
-                command.flags().forEach(word -> script.append(line(chosen, word)));
+                command.flags().forEach(shellName -> script.append(line(chosen, shellName)));
             }
             return script.toString();
         }
 
-        private String line(String condition, Word word) {
-            return "complete -c weed -n '" + condition + "' -o '" + word.flag().substring(1) + "'"
-                    + (word.takesValue() ? " -r" : "") + " -d '" + quoted(word.help()) + "'\n";
+        private String line(String condition, Word shellName) {
+            return "complete -c weed -n '" + condition + "' -o '" + shellName.flag().substring(1) + "'"
+                    + (shellName.takesValue() ? " -r" : "") + " -d '" + quoted(shellName.help()) + "'\n";
         }
     };
 
     /** First line of the generated scripts, used to recognize an installed one. */
     static final String MARK = "# Completion of the weed command, made by 'weed autocomplete'.";
 
-    private final String word;
-    private final String place;
+    private final String shellName;
+    private final String relativePath;
     private final String nextStep;
 
-    CompletionShell(String word, String place, String nextStep) {
-        this.word = word;
-        this.place = place;
+    CompletionShell(String shellName, String relativePath, String nextStep) {
+        this.shellName = shellName;
+        this.relativePath = relativePath;
         this.nextStep = nextStep;
     }
 
@@ -118,16 +118,16 @@ enum CompletionShell {
     /** Finds a shell by its name or executable path. */
     static Optional<CompletionShell> named(String name) {
         String base = name.substring(name.lastIndexOf('/') + 1);
-        return Arrays.stream(values()).filter(shell -> shell.word.equals(base)).findFirst();
+        return Arrays.stream(values()).filter(shell -> shell.shellName.equals(base)).findFirst();
     }
 
-    String word() {
-        return word;
+    String shellName() {
+        return shellName;
     }
 
     /** Returns the file from which the shell loads a user's completion script. */
     Path file(Path home) {
-        return home.resolve(place);
+        return home.resolve(relativePath);
     }
 
     /** Returns the instruction to show after installation. */
@@ -140,13 +140,13 @@ enum CompletionShell {
     }
 
     private static String flags(List<Word> words) {
-        return words.stream().map(word -> word.flag() + (word.takesValue() ? "=" : "")).collect(Collectors.joining(" "));
+        return words.stream().map(shellName -> shellName.flag() + (shellName.takesValue() ? "=" : "")).collect(Collectors.joining(" "));
     }
 
     private static String specs(List<Word> words) {
         return words.stream()
-                .map(word -> "                '" + word.flag() + (word.takesValue() ? "=" : "") + "[" + quoted(word.help())
-                        + "]" + (word.takesValue() ? ":value:_files" : "") + "' \\\n")
+                .map(shellName -> "                '" + shellName.flag() + (shellName.takesValue() ? "=" : "") + "[" + quoted(shellName.help())
+                        + "]" + (shellName.takesValue() ? ":value:_files" : "") + "' \\\n")
                 .collect(Collectors.joining());
     }
 

@@ -22,7 +22,7 @@ record CompletionWords(List<Word> globalFlags, List<Entry> commands) {
     static CompletionWords of(Collection<Flag> globalFlags, List<Command> commands) {
         List<Entry> entries = new ArrayList<>();
         for (Command command : commands) {
-            if (command.isBuilt()) entries.add(new Entry(command.name(), command.summary(), words(command.flags().flags())));
+            if (command.isSupported()) entries.add(new Entry(command.name(), command.summary(), words(command.flags().flags())));
         }
         entries.add(new Entry("help", "list commands, or show help for one command", List.of()));
         return new CompletionWords(words(globalFlags), List.copyOf(entries));

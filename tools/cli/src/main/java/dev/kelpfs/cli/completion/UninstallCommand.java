@@ -53,10 +53,10 @@ public final class UninstallCommand implements Command {
                 Path file = shell.file(home);
                 if (!Files.exists(file) || !Files.readString(file).contains(CompletionShell.MARK)) continue;
                 Files.delete(file);
-                tool.say("removed " + file);
+                tool.printMessage("removed " + file);
                 any = true;
             }
-            if (!any) tool.say("no completion script is installed");
+            if (!any) tool.printMessage("no completion script is installed");
             return true;
         });
     }

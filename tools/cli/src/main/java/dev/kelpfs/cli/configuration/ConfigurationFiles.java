@@ -16,10 +16,10 @@ public final class ConfigurationFiles {
     /** Returns a loader that searches {@code -config_dir} first, then the standard locations. */
     public static ConfigurationLoader of(Invocation invocation) {
         ProcessContext process = invocation.context();
-        String named = invocation.global().text("config_dir");
-        boolean isHereByChance = named.isEmpty() || !LocalPath.of(named).toAbsolutePath().normalize().equals(Path.of("").toAbsolutePath());
+        String configDirectory = invocation.global().text("config_dir");
+        boolean isWorkingDirectoryImplicit = configDirectory.isEmpty() || !LocalPath.of(configDirectory).toAbsolutePath().normalize().equals(Path.of("").toAbsolutePath());
         return new ConfigurationLoader(
-                ConfigurationDirectory.of(named, process.home()), isHereByChance ? unshared(process.files()) : process.files(),
+                ConfigurationDirectory.of(configDirectory, process.home()), isWorkingDirectoryImplicit ? unshared(process.files()) : process.files(),
                 process.environment(), ConfigurationKeys.ALL);
     }
 
@@ -27,8 +27,8 @@ public final class ConfigurationFiles {
     private static TextFileReader unshared(TextFileReader files) {
         return file -> {
             Optional<String> text = files.read(file);
-            boolean isHere = Path.of(".").equals(file.getParent());
-            if (text.isPresent() && isHere) SharedPlaces.refuse(Path.of("."), "to load configuration from there, pass -config_dir=.");
+            boolean isInWorkingDirectory = Path.of(".").equals(file.getParent());
+            if (text.isPresent() && isInWorkingDirectory) WorldWritablePaths.reject(Path.of("."), "to load configuration from there, pass -config_dir=.");
             return text;
         };
     }

@@ -31,10 +31,10 @@ final class UnreadKeys {
 
     private static void security(List<KnownKey> keys) {
         for (String server : List.of("admin", "worker", "mq", "msg_broker", "msg_agent")) {
-            keys.addAll(KnownKey.refused(
+            keys.addAll(KnownKey.rejected(
                     Set.of(server), "grpc." + server, "cert", "key", "client_cert", "client_key", "allowed_commonNames"));
         }
-        keys.addAll(KnownKey.refused(ADMIN, "admin", "user", "password", "readonly.user", "readonly.password"));
+        keys.addAll(KnownKey.rejected(ADMIN, "admin", "user", "password", "readonly.user", "readonly.password"));
     }
 
     private static void maintenance(List<KnownKey> keys) {

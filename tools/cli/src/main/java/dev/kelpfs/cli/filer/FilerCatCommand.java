@@ -5,7 +5,7 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
@@ -63,8 +63,8 @@ public final class FilerCatCommand implements Command {
         return tool.run(() -> print(invocation, tool));
     }
 
-    private static boolean print(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        if (invocation.arguments().size() != 1) throw new WrongArgumentsException("expected exactly one file URL");
+    private static boolean print(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        if (invocation.arguments().size() != 1) throw new InvalidArgumentsException("expected exactly one file URL");
         FilerUrl url = FilerUrl.parse(invocation.arguments().getFirst());
         try (FilerClient filer = url.connect(invocation, tool, UnaryOperator.identity())) {
             Entry entry = filer.find(url.path()).orElseThrow(() -> new IOException(url.path() + " does not exist"));

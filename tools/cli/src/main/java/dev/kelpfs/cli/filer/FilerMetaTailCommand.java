@@ -8,7 +8,7 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
@@ -32,7 +32,7 @@ import java.util.regex.PatternSyntaxException;
 
 /** The {@code weed filer.meta.tail} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerMetaTailCommand implements Command {
-    private static final Duration RECONNECT_AFTER = Duration.ofSeconds(1);
+    private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
@@ -40,8 +40,8 @@ public final class FilerMetaTailCommand implements Command {
             Flag.duration("timeAgo", "0", "start this long ago; 0 starts now"),
             Flag.duration("untilTimeAgo", "0", "stop at changes from this long ago; 0 follows until interrupted"),
             Flag.text("pattern", "", "show only names that match this pattern, such as *.jpg;" + " a pattern with a slash matches full paths"),
-            Flag.text("es", "", "Elasticsearch servers in which to index the entries").later("Elasticsearch indexing"),
-            Flag.text("es.index", "seaweedfs", "Elasticsearch index name").later("Elasticsearch indexing")));
+            Flag.text("es", "", "Elasticsearch servers in which to index the entries").ignored("Elasticsearch indexing"),
+            Flag.text("es.index", "seaweedfs", "Elasticsearch index name").ignored("Elasticsearch indexing")));
 
     @Override
     public String name() {
@@ -81,9 +81,9 @@ public final class FilerMetaTailCommand implements Command {
         return tool.run(() -> print(invocation, tool));
     }
 
-    private static boolean print(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean print(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
-        Predicate<SubscribeMetadataResponse> wanted = wanted(flags.text("pattern"));
+        Predicate<SubscribeMetadataResponse> filter = filter(flags.text("pattern"));
         Instant now = invocation.context().clock().instant();
         Duration until = flags.duration("untilTimeAgo");
         SubscribeMetadataRequest.Builder request = SubscribeMetadataRequest.newBuilder()
@@ -93,14 +93,14 @@ public final class FilerMetaTailCommand implements Command {
         try (FilerClient filer = FilerAccess.connect(invocation, tool, "filer")) {
             while (true) {
                 try (ChangeStream changes = filer.follow(request.build())) {
-                    print(changes, request, wanted, invocation.context().out());
+                    print(changes, request, filter, invocation.context().out());
                     return true;
-                } catch (FilerException lost) {
-                    if (lost.reason() != FilerException.Reason.REFUSED) tool.say(String.valueOf(lost.getMessage()));
-                    else throw lost;
+                } catch (FilerException failure) {
+                    if (failure.reason() != FilerException.Reason.REJECTED) tool.printMessage(String.valueOf(failure.getMessage()));
+                    else throw failure;
                 }
                 if (invocation.context().out().checkError()) return false;
-                invocation.context().ticker().sleep(RECONNECT_AFTER);
+                invocation.context().ticker().sleep(RECONNECT_BACKOFF);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -114,19 +114,19 @@ public final class FilerMetaTailCommand implements Command {
      * @param request advanced past each processed change
      */
     private static void print(
-            ChangeStream changes, SubscribeMetadataRequest.Builder request, Predicate<SubscribeMetadataResponse> wanted, PrintStream out)
+            ChangeStream changes, SubscribeMetadataRequest.Builder request, Predicate<SubscribeMetadataResponse> filter, PrintStream out)
             throws FilerException, InvalidProtocolBufferException {
         JsonFormat.Printer json = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
         for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
             SubscribeMetadataResponse change = next.get();
-            if (change.hasEventNotification() && wanted.test(change)) out.println(json.print(change));
+            if (change.hasEventNotification() && filter.test(change)) out.println(json.print(change));
             request.setSinceNs(Math.max(request.getSinceNs(), change.getTsNs()));
             if (out.checkError()) return;
         }
     }
 
     /** Returns a filter that matches either the old or the new name. */
-    private static Predicate<SubscribeMetadataResponse> wanted(String pattern) throws WrongArgumentsException {
+    private static Predicate<SubscribeMetadataResponse> filter(String pattern) throws InvalidArgumentsException {
         if (pattern.isEmpty()) return change -> true;
         try {
             PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
@@ -138,8 +138,8 @@ public final class FilerMetaTailCommand implements Command {
                 return matches(matcher, isPath, change.getDirectory(), from)
                         || matches(matcher, isPath, parent.isEmpty() ? change.getDirectory() : parent, to);
             };
-        } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-pattern is not a valid glob such as *.jpg: " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new InvalidArgumentsException("-pattern is not a valid glob such as *.jpg: " + invalid.getMessage());
         }
     }
 

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.filer;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
@@ -24,24 +24,24 @@ record FilerUrl(ServerAddress filer, String path) {
     /**
      * Parses a filer URL.
      *
-     * @throws WrongArgumentsException if it is invalid
+     * @throws InvalidArgumentsException if it is invalid
      */
-    static FilerUrl parse(String text) throws WrongArgumentsException {
+    static FilerUrl parse(String text) throws InvalidArgumentsException {
         try {
             URI uri = new URI(text);
             boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
             String authority = uri.getRawAuthority();
-            if (!isHttp || authority == null || uri.getRawQuery() != null) throw wrong(text);
+            if (!isHttp || authority == null || uri.getRawQuery() != null) throw invalid(text);
             boolean hasPort = authority.indexOf(':', authority.indexOf(']') + 1) >= 0;
             ServerAddress filer = ServerAddress.parse(hasPort ? authority : authority + ":" + DEFAULT_PORT);
             return new FilerUrl(filer, uri.getPath().isEmpty() ? "/" : uri.getPath());
-        } catch (URISyntaxException | IllegalArgumentException unreadable) {
-            throw wrong(text);
+        } catch (URISyntaxException | IllegalArgumentException malformed) {
+            throw invalid(text);
         }
     }
 
-    private static WrongArgumentsException wrong(String text) {
-        return new WrongArgumentsException("expected a filer URL such as http://localhost:8888/pictures/, got \"" + text + "\"");
+    private static InvalidArgumentsException invalid(String text) {
+        return new InvalidArgumentsException("expected a filer URL such as http://localhost:8888/pictures/, got \"" + text + "\"");
     }
 
     /**

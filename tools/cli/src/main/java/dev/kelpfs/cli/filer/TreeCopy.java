@@ -2,9 +2,9 @@ package dev.kelpfs.cli.filer;
 
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.OutwardLinks;
+import dev.kelpfs.cli.tool.EscapingSymlinks;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.entry.EntryMode;
@@ -39,13 +39,13 @@ import java.util.regex.PatternSyntaxException;
 
 /** Copies file trees to a filer, several files at a time. Single-use. */
 final class TreeCopy {
-    private static final char NOT_DECODED = '\ufffd';
+    private static final char REPLACEMENT_CHARACTER = '\ufffd';
     private final Invocation invocation;
     private final ToolRun tool;
     private final FilerClient filer;
     private final Placement placement;
-    private final int atOnce;
-    private final Semaphore free;
+    private final int concurrency;
+    private final Semaphore permits;
     private final PathMatcher included;
     private final AtomicLong copied = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
@@ -56,18 +56,18 @@ final class TreeCopy {
      *
      * @param concurrency number of files copied concurrently
      */
-    TreeCopy(Invocation invocation, ToolRun tool, FilerClient filer, Placement placement, int atOnce) throws WrongArgumentsException {
+    TreeCopy(Invocation invocation, ToolRun tool, FilerClient filer, Placement placement, int concurrency) throws InvalidArgumentsException {
         this.invocation = invocation;
         this.tool = tool;
         this.filer = filer;
         this.placement = placement;
-        this.atOnce = atOnce;
-        this.free = new Semaphore(atOnce);
+        this.concurrency = concurrency;
+        this.permits = new Semaphore(concurrency);
         String pattern = invocation.flags().text("include");
         try {
             this.included = FileSystems.getDefault().getPathMatcher("glob:" + (pattern.isEmpty() ? "*" : pattern));
-        } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-include is not a valid glob such as *.jpg: " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + invalid.getMessage());
         }
     }
 
@@ -85,11 +85,11 @@ final class TreeCopy {
                 if (Files.exists(source)) walk(source, target, threads, progress);
                 else report(source, new IOException("no such file or directory"));
             }
-            free.acquireUninterruptibly(atOnce);
+            permits.acquireUninterruptibly(concurrency);
             counting.interrupt();
         }
-        String left = skipped.get() == 0 ? "" : ", skipped " + skipped + " existing";
-        tool.say("copied " + copied + " files" + left + (failed.get() == 0 ? "" : ", " + failed + " failed"));
+        String skippedText = skipped.get() == 0 ? "" : ", skipped " + skipped + " existing";
+        tool.printMessage("copied " + copied + " files" + skippedText + (failed.get() == 0 ? "" : ", " + failed + " failed"));
         return failed.get() == 0;
     }
 
@@ -120,7 +120,7 @@ final class TreeCopy {
             // The copy itself reports unreadable files; only the total remains unknown.
             return;
         }
-        progress.of(found[0], found[1]);
+        progress.withTotal(found[0], found[1]);
     }
 
     private void walk(Path source, String target, ExecutorService threads, Progress progress) throws IOException {
@@ -131,7 +131,7 @@ final class TreeCopy {
             private String path(Path file) throws IOException {
                 String relative = base.relativize(file).toString();
                 // Java decodes invalid bytes as this character, so two files could end up with the same name.
-                if (relative.indexOf(NOT_DECODED) >= 0) {
+                if (relative.indexOf(REPLACEMENT_CHARACTER) >= 0) {
                     throw new IOException("its name is not valid in the current locale (use LC_ALL=C.UTF-8 for UTF-8); rename it");
                 }
                 return target + relative.replace(file.getFileSystem().getSeparator(), "/");
@@ -141,11 +141,11 @@ final class TreeCopy {
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 if (directory.equals(base)) return FileVisitResult.CONTINUE;
                 try {
-                    if (!directory.equals(absolute)) OutwardLinks.refuse(directory, absolute);
-                    makeDirectory(path(directory), attributes(directory, attributes));
+                    if (!directory.equals(absolute)) EscapingSymlinks.reject(directory, absolute);
+                    createDirectory(path(directory), attributes(directory, attributes));
                     return FileVisitResult.CONTINUE;
-                } catch (IOException refused) {
-                    report(directory, refused);
+                } catch (IOException failure) {
+                    report(directory, failure);
                     return FileVisitResult.SKIP_SUBTREE;
                 }
             }
@@ -158,16 +158,16 @@ final class TreeCopy {
                             + "socket or device")));
                     return FileVisitResult.CONTINUE;
                 }
-                free.acquireUninterruptibly();
+                permits.acquireUninterruptibly();
                 threads.execute(() -> {
                     try {
-                        if (!file.equals(absolute)) OutwardLinks.refuse(file, absolute);
+                        if (!file.equals(absolute)) EscapingSymlinks.reject(file, absolute);
                         copy(file, path(file), attributes, progress);
                         progress.add(1, 0);
-                    } catch (IOException refused) {
-                        report(file, refused);
+                    } catch (IOException failure) {
+                        report(file, failure);
                     } finally {
-                        free.release();
+                        permits.release();
                     }
                 });
                 return FileVisitResult.CONTINUE;
@@ -181,7 +181,7 @@ final class TreeCopy {
         });
     }
 
-    private void makeDirectory(String path, FuseAttributes attributes) throws IOException {
+    private void createDirectory(String path, FuseAttributes attributes) throws IOException {
         if (filer.find(path).map(Entry::getIsDirectory).orElse(false)) return;
         int slash = path.lastIndexOf('/');
         FuseAttributes all = attributes.toBuilder().setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY).build();
@@ -229,6 +229,6 @@ final class TreeCopy {
 
     private void report(Path file, IOException reason) {
         failed.incrementAndGet();
-        tool.say("failed to copy " + file + ": " + IoErrorText.of(reason));
+        tool.printMessage("failed to copy " + file + ": " + IoErrorText.of(reason));
     }
 }

@@ -6,7 +6,7 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.FileContent;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
@@ -76,28 +76,28 @@ public final class DownloadCommand implements Command {
         return tool.run(() -> download(invocation, tool));
     }
 
-    private static boolean download(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean download(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         if (invocation.arguments().isEmpty()) {
-            tool.say("nothing to do; specify file ids such as 3,01637037d6");
+            tool.printMessage("nothing to do; specify file ids such as 3,01637037d6");
             return true;
         }
-        boolean oldName = flags.isGiven("server") && !flags.isGiven("master");
-        String masters = flags.text(oldName ? "server" : "master");
+        boolean usesAlias = flags.isGiven("server") && !flags.isGiven("master");
+        String masters = flags.text(usesAlias ? "server" : "master");
         Path directory = LocalPath.of(flags.text("dir"));
         Files.createDirectories(directory);
         try (KelpClient kelp = KelpClient.connect(ClusterFlags.options(invocation, tool, masters).withoutFollowing())) {
             Set<Path> written = new HashSet<>();
-            boolean all = true;
+            boolean allSucceeded = true;
             for (String id : invocation.arguments()) {
                 try {
                     fetch(invocation, kelp, id, directory, written);
                 } catch (IOException | IllegalArgumentException failed) {
                     invocation.context().out().println("Download Error:  " + id + " " + failed.getMessage());
-                    all = false;
+                    allSucceeded = false;
                 }
             }
-            return all;
+            return allSucceeded;
         }
     }
 
@@ -108,7 +108,7 @@ public final class DownloadCommand implements Command {
                 "file not found; it was deleted or has expired, or the id does not exactly match the one" + " it was stored under"))) {
             Path target = target(directory, id, content.info().name(), written);
             long total = content.bytes().orElse(0);
-            try (Progress progress = invocation.progress("downloading " + id, "").of(0, total)) {
+            try (Progress progress = invocation.progress("downloading " + id, "").withTotal(0, total)) {
                 DownloadedFile.write(content, target, progress::reached);
             }
         }

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.files;
 
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -21,13 +21,13 @@ final class FileSelection {
      *
      * @param include glob for file names; empty for all
      */
-    static List<Path> below(Path directory, String include) throws IOException, WrongArgumentsException {
+    static List<Path> below(Path directory, String include) throws IOException, InvalidArgumentsException {
         if (!Files.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         PathMatcher namePattern;
         try {
             namePattern = FileSystems.getDefault().getPathMatcher("glob:" + (include.isEmpty() ? "*" : include));
-        } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-include is not a valid glob such as *.jpg: " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + invalid.getMessage());
         }
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))

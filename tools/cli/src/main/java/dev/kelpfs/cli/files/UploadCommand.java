@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.OutwardLinks;
+import dev.kelpfs.cli.tool.EscapingSymlinks;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
@@ -48,7 +48,7 @@ public final class UploadCommand implements Command {
             Flag.text("ttl", "", "TTL: a number followed by one of m h d w M y, such as 7d"),
             Flag.integer("maxMB", 4, "split larger files into chunks of this many MB; 0 disables chunking"),
             Flag.toggle("usePublicUrl", false, "connect to volume servers by their public URLs"),
-            Flag.toggle("debug", false, "serve runtime profiling data").later("profiling port")));
+            Flag.toggle("debug", false, "serve runtime profiling data").ignored("profiling port")));
 
     @Override
     public String name() {
@@ -98,11 +98,11 @@ public final class UploadCommand implements Command {
         return tool.run(() -> upload(invocation, tool));
     }
 
-    private static boolean upload(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean upload(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         String directory = flags.text("dir");
-        List<String> named = invocation.arguments();
-        if (directory.isEmpty() == named.isEmpty()) throw new WrongArgumentsException("specify either files to upload or -dir");
+        List<String> fileArguments = invocation.arguments();
+        if (directory.isEmpty() == fileArguments.isEmpty()) throw new InvalidArgumentsException("specify either files to upload or -dir");
         Placement placement = ClusterFlags.placement(invocation)
                 .withTtl(ClusterFlags.ttl(flags.text("ttl"))).inDataCenter(flags.text("dataCenter"));
         List<Path> found = directory.isEmpty() ? List.of() : FileSelection.below(LocalPath.of(directory), flags.text("include"));
@@ -110,15 +110,15 @@ public final class UploadCommand implements Command {
             // Report a bad address once rather than for every file.
             kelp.settings();
             Run run = new Run(invocation, tool, kelp, placement);
-            return directory.isEmpty() ? run.list(named) : run.directory(found, LocalPath.of(directory));
+            return directory.isEmpty() ? run.list(fileArguments) : run.directory(found, LocalPath.of(directory));
         }
     }
 
-    private static ClientOptions options(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static ClientOptions options(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         long megabytes = flags.integer("maxMB");
         if (megabytes > MAX_MEGABYTES) {
-            throw new WrongArgumentsException("-maxMB must be at most " + MAX_MEGABYTES + ", got " + megabytes);
+            throw new InvalidArgumentsException("-maxMB must be at most " + MAX_MEGABYTES + ", got " + megabytes);
         }
         ClientOptions options = ClusterFlags.options(invocation, tool, flags.text("master"))
                 .withoutFollowing().withChunksOf((int) (Math.max(0, megabytes) * MIB));
@@ -129,72 +129,72 @@ public final class UploadCommand implements Command {
     private record Run(Invocation invocation, ToolRun tool, KelpClient kelp, Placement placement) {
         /** Uploads a list of files with one assign request, and prints a single line for all of them. */
         boolean list(List<String> names) throws IOException {
-            Assignment places = kelp.assign(placement, names.size());
+            Assignment assignment = kelp.assign(placement, names.size());
             List<UploadResult> results = new ArrayList<>();
             try (Progress progress = progress(names.stream().filter(name -> !name.equals(STDIN)).map(Path::of).toList())) {
-                for (int i = 0; i < names.size(); i++) results.add(one(names.get(i), places.at(i), progress));
+                for (int i = 0; i < names.size(); i++) results.add(uploadOne(names.get(i), assignment.at(i), progress));
             }
             print(results);
             return results.stream().allMatch(UploadResult::isStored);
         }
 
         boolean directory(List<Path> files, Path directory) throws IOException {
-            if (files.isEmpty()) tool.say("no files to upload; check -dir and -include");
-            boolean all = true;
+            if (files.isEmpty()) tool.printMessage("no files to upload; check -dir and -include");
+            boolean allSucceeded = true;
             try (Progress progress = progress(files)) {
                 for (Path file : files) {
-                    UploadResult result = Files.isRegularFile(file) ? plain(file, directory, progress) : refused(file);
+                    UploadResult result = Files.isRegularFile(file) ? uploadRegularFile(file, directory, progress) : rejected(file);
                     print(List.of(result));
-                    all &= result.isStored();
+                    allSucceeded &= result.isStored();
                 }
             }
-            return all;
+            return allSucceeded;
         }
 
-        private UploadResult plain(Path file, Path directory, Progress progress) throws IOException {
+        private UploadResult uploadRegularFile(Path file, Path directory, Progress progress) throws IOException {
             try {
-                OutwardLinks.refuse(file, directory);
-            } catch (IOException refused) {
-                return refused(file, String.valueOf(refused.getMessage()));
+                EscapingSymlinks.reject(file, directory);
+            } catch (IOException rejected) {
+                return rejected(file, String.valueOf(rejected.getMessage()));
             }
-            return one(file.toString(), kelp.assign(placement, 1), progress);
+            return uploadOne(file.toString(), kelp.assign(placement, 1), progress);
         }
 
         /** Reports a directory entry that is not a regular file. */
-        private UploadResult refused(Path other) {
-            return refused(other, Files.isDirectory(other) ? "symlink to a directory; upload it separately with -dir"
+        private UploadResult rejected(Path other) {
+            return rejected(other, Files.isDirectory(other) ? "symlink to a directory; upload it separately with -dir"
                     : Files.exists(other) ? "not a regular file but a pipe, socket or device" : "dangling symlink");
         }
 
-        private UploadResult refused(Path other, String reason) {
-            tool.say("failed to upload " + other + ": " + reason);
+        private UploadResult rejected(Path other, String reason) {
+            tool.printMessage("failed to upload " + other + ": " + reason);
             return UploadResult.failed(String.valueOf(other.getFileName()), reason);
         }
 
-        private UploadResult one(String name, Assignment assignment, Progress progress) {
+        private UploadResult uploadOne(String name, Assignment assignment, Progress progress) {
             Path path = Path.of(name);
-            String shown = name.equals(STDIN) ? "" : String.valueOf(path.getFileName());
+            String displayName = name.equals(STDIN) ? "" : String.valueOf(path.getFileName());
             try {
                 NewFile file = name.equals(STDIN) ? NewFile.of(invocation.context().in()) : NewFile.of(path);
-                UploadResult result = stored(name, shown, assignment, file.watchedBy(bytes -> progress.add(0, bytes)));
+                UploadResult result = stored(name, displayName, assignment, file.watchedBy(bytes -> progress.add(0, bytes)));
                 progress.add(1, 0);
                 return result;
             } catch (KelpException failed) {
-                tool.say("failed to upload " + name + ": " + failed.getMessage());
-                return UploadResult.failed(shown, String.valueOf(failed.getMessage()));
+                tool.printMessage("failed to upload " + name + ": " + failed.getMessage());
+                return UploadResult.failed(displayName, String.valueOf(failed.getMessage()));
             }
         }
 
-        private UploadResult stored(String name, String shown, Assignment assignment, NewFile file) throws KelpException {
+        private UploadResult stored(String name, String displayName, Assignment assignment, NewFile file) throws KelpException {
             try {
                 StoredFile stored = kelp.upload(assignment, file);
-                return UploadResult.stored(shown, stored.url(), assignment.path(), stored.bytes());
+                return UploadResult.stored(displayName, stored.url(), assignment.path(), stored.bytes());
             } catch (KelpException failed) {
-                boolean refused = failed.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS;
-                if (refused || name.equals(STDIN)) throw failed;
-                StoredFile elsewhere = kelp.put(file, placement);
+                boolean rejected = failed.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS;
+                if (rejected || name.equals(STDIN)) throw failed;
+                StoredFile retried = kelp.put(file, placement);
                 if (failed.httpStatus().isPresent()) discard(assignment);
-                return UploadResult.stored(shown, elsewhere.url(), elsewhere.id().toString(), elsewhere.bytes());
+                return UploadResult.stored(displayName, retried.url(), retried.id().toString(), retried.bytes());
             }
         }
 
@@ -210,7 +210,7 @@ public final class UploadCommand implements Command {
         private Progress progress(List<Path> files) {
             long total = 0;
             for (Path file : files) total += Files.isRegularFile(file) ? file.toFile().length() : 0;
-            return invocation.progress("uploading", "files").of(files.size(), total);
+            return invocation.progress("uploading", "files").withTotal(files.size(), total);
         }
 
         private void print(List<UploadResult> results) {

@@ -20,7 +20,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
      * Keeps lines in the same order across all outputs. A lock rather than {@code synchronized}, so that waiting
      * virtual threads release their carrier.
      */
-    private final ReentrantLock writing = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
 
     /** Set after a file write fails, so that the failure is reported only once. */
     @GuardedBy("writing")
@@ -39,7 +39,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     protected void append(ILoggingEvent event) {
         String line = format.format(event);
         Severity severity = Severity.of(event);
-        writing.lock();
+        writeLock.lock();
         try {
             boolean inFile = files.isPresent() && !filesFailed && write(files.get(), severity, line, event);
             if (!inFile || allToStderr || severity.compareTo(stderrThreshold) >= 0) {
@@ -47,7 +47,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
                 err.flush();
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 

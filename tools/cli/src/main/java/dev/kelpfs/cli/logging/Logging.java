@@ -18,8 +18,8 @@ import org.slf4j.Marker;
 
 /** Configures process-wide logging before the first message. */
 public final class Logging {
-    private static final String OURS = "dev.kelpfs";
-    private static final int ALL_WITH_LIBRARIES = 4;
+    private static final String KELP_LOGGER = "dev.kelpfs";
+    private static final int LIBRARY_VERBOSITY = 4;
 
     private Logging() {}
 
@@ -40,7 +40,7 @@ public final class Logging {
                 settings.stderrThreshold());
         appender.setContext(context);
         appender.start();
-        boolean libraries = settings.verbosity() >= ALL_WITH_LIBRARIES;
+        boolean libraries = settings.verbosity() >= LIBRARY_VERBOSITY;
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(libraries ? Level.DEBUG : Level.WARN);
         root.addAppender(appender);
@@ -61,7 +61,7 @@ public final class Logging {
         for (String packagePrefix : libraries ? List.<String>of() : List.of("", "io.grpc.netty.shaded.")) {
             context.getLogger(packagePrefix + "io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         }
-        context.getLogger(OURS).setLevel(levelOf(settings.verbosity()));
+        context.getLogger(KELP_LOGGER).setLevel(levelOf(settings.verbosity()));
         if (!settings.modules().isEmpty()) context.addTurboFilter(new ModuleFilter(settings.modules()));
         JulBridge.install(libraries ? java.util.logging.Level.INFO : java.util.logging.Level.WARNING);
     }

@@ -5,7 +5,7 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import java.io.File;
@@ -26,11 +26,11 @@ public final class FuseCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
     /** Options that mount(8) adds, or that are always in effect. */
-    private static final Set<String> WITHOUT_EFFECT = Set.of(
+    private static final Set<String> IGNORED_OPTIONS = Set.of(
             "rw", "dev", "nodev", "suid", "nosuid", "exec", "noexec", "auto", "noauto", "user", "nouser", "users", "_netdev", "nofail",
             "defaults", "async", "atime", "noatime", "relatime", "allow_other", "default_permissions");
     private static final String MOUNTED = " is mounted at ";
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     @Override
     public String name() {
@@ -70,7 +70,7 @@ public final class FuseCommand implements Command {
         return tool.run(() -> mount(invocation, tool));
     }
 
-    private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         List<String> arguments = new ArrayList<>(invocation.arguments());
         String options = invocation.flags().text("o");
         // mount(8) passes the options after the directory.
@@ -80,9 +80,9 @@ public final class FuseCommand implements Command {
             arguments.remove(at);
         }
         if (arguments.isEmpty()) {
-            throw new WrongArgumentsException("missing mount point; for example: weed fuse /mnt/kelp -o filer=localhost:8888");
+            throw new InvalidArgumentsException("missing mount point; for example: weed fuse /mnt/kelp -o filer=localhost:8888");
         }
-        List<String> command = new ArrayList<>(self());
+        List<String> command = new ArrayList<>(launchCommand());
         command.addAll(List.of("mount", "-dir=" + arguments.getLast()));
         for (String option : options.split(",")) flag(option).ifPresent(command::add);
         // Run in a new session, so that the mount outlives the terminal.
@@ -94,10 +94,10 @@ public final class FuseCommand implements Command {
         try {
             while (!Files.readString(log).contains(MOUNTED)) {
                 if (mount.isAlive()) {
-                    invocation.context().ticker().sleep(PAUSE);
+                    invocation.context().ticker().sleep(POLL_INTERVAL);
                     continue;
                 }
-                tool.say(Files.readString(log).strip());
+                tool.printMessage(Files.readString(log).strip());
                 return false;
             }
             return true;
@@ -108,7 +108,7 @@ public final class FuseCommand implements Command {
     }
 
     /** Returns the command that launched this process. */
-    private static List<String> self() throws IOException {
+    private static List<String> launchCommand() throws IOException {
         // Read /proc, because Java reports the arguments only if they are short.
         List<String> words = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         int name = words.indexOf("fuse");
@@ -119,7 +119,7 @@ public final class FuseCommand implements Command {
     /** Returns the {@code weed mount} flag for a mount option, or empty if the option is ignored. */
     static Optional<String> flag(String option) {
         String name = option.strip();
-        if (name.isEmpty() || WITHOUT_EFFECT.contains(name)) return Optional.empty();
+        if (name.isEmpty() || IGNORED_OPTIONS.contains(name)) return Optional.empty();
         return Optional.of(name.equals("ro") ? "-readOnly" : "-" + name);
     }
 }

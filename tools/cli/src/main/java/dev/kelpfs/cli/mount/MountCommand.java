@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
@@ -61,7 +61,7 @@ public final class MountCommand implements Command {
         return tool.run(() -> mount(invocation, tool));
     }
 
-    private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         ProcessContext context = invocation.context();
         // Read /proc, because Java reports the arguments only if they are short.
@@ -73,8 +73,8 @@ public final class MountCommand implements Command {
         try (FilerClient filer = connect(invocation, tool);
                 Mount mount = Mount.open(filer, options, context.disk().get(), context.clock(), context.ticker(), context.random().get(),
                         restart)) {
-            tool.say(options.source() + " is mounted at " + options.directory());
-            context.signals().take(() -> { });
+            tool.printMessage(options.source() + " is mounted at " + options.directory());
+            context.signals().install(() -> { });
             Thread.ofVirtual().start(() -> {
                 try {
                     mount.awaitUnmounted();
@@ -96,24 +96,24 @@ public final class MountCommand implements Command {
         return context.home().map(home -> home.resolve(".cache/kelp")).orElse(context.temporaryDirectory().resolve("kelp"));
     }
 
-    private static Path directory(FlagValues flags) throws IOException, WrongArgumentsException {
+    private static Path directory(FlagValues flags) throws IOException, InvalidArgumentsException {
         Path directory = LocalPath.of(flags.text("dir")).toAbsolutePath().normalize();
         Mount.freeDeadMount(directory.toString());
         if (flags.isOn("dirAutoCreate")) Files.createDirectories(directory);
         if (Files.isDirectory(directory)) return directory;
-        throw new WrongArgumentsException("-dir: " + directory + " is not a directory; create it, or add -dirAutoCreate");
+        throw new InvalidArgumentsException("-dir: " + directory + " is not a directory; create it, or add -dirAutoCreate");
     }
 
-    private static FilerClient connect(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static FilerClient connect(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         try {
             List<ServerAddress> filers = ServerAddress.parseList(flags.text("filer"));
-            return FilerClient.connect(FilerClientOptions.of(filers).withRetryTimeout(MountFlags.patience(flags))
-                    .withChunkMemory(DATA_BYTES).withAccess(MountFlags.access(flags)).withTls(ClusterAccess.tls(invocation, tool::say)));
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-filer: " + wrong.getMessage());
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+            return FilerClient.connect(FilerClientOptions.of(filers).withRetryTimeout(MountFlags.retryTimeout(flags))
+                    .withChunkMemory(DATA_BYTES).withAccess(MountFlags.access(flags)).withTls(ClusterAccess.tls(invocation, tool::printMessage)));
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-filer: " + invalid.getMessage());
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
     }
 }

@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
@@ -46,7 +46,7 @@ public final class BackupCommand implements Command {
             Flag.text("dir", ".", "backup directory; must not be in use by a volume server"),
             VolumeFileFlags.COLLECTION,
             Flag.integer("volumeId", -1, "volume id"),
-            OutputForm.FLAG));
+            OutputFormat.FLAG));
 
     @Override
     public String name() {
@@ -90,8 +90,8 @@ public final class BackupCommand implements Command {
         return tool.run(() -> backUp(invocation, tool));
     }
 
-    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        OutputForm form = OutputForm.of(invocation);
+    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        OutputFormat form = OutputFormat.of(invocation);
         VolumeId id = VolumeFileFlags.volumeId(invocation.flags().integer("volumeId"));
         String collection = VolumeFileFlags.collection(invocation).text();
         Path directory = LocalPath.of(invocation.flags().text("dir"));
@@ -110,7 +110,7 @@ public final class BackupCommand implements Command {
                     invocation.context().out().println(report(update(invocation, backup, id, holder), form));
                     return true;
                 } catch (IOException failed) {
-                    tool.say(String.valueOf(failed.getMessage()));
+                    tool.printMessage(String.valueOf(failed.getMessage()));
                     last = failed;
                 }
             }
@@ -121,7 +121,7 @@ public final class BackupCommand implements Command {
     private static VolumeBackup.Result update(Invocation invocation, VolumeBackup backup, VolumeId id, ServerAddress holder)
             throws IOException {
         try (Progress progress = invocation.progress("copying volume " + id, "")) {
-            return backup.update(id, holder, (bytes, all) -> progress.of(0, all).reached(bytes));
+            return backup.update(id, holder, (bytes, all) -> progress.withTotal(0, all).reached(bytes));
         }
     }
 
@@ -148,7 +148,7 @@ public final class BackupCommand implements Command {
         return ServerAddress.parse(location.getUrl(), location.getGrpcPort());
     }
 
-    private static String report(VolumeBackup.Result result, OutputForm form) {
+    private static String report(VolumeBackup.Result result, OutputFormat form) {
         return switch (form) {
             case TEXT -> result.location().dat() + ": " + result.files() + " files, " + result.datBytes() + " bytes, " + result.copiedBytes() + " bytes copied" + (result.complete() ? "" : " (incremental)");
             case JSON -> JsonObject.of(json -> {

@@ -4,9 +4,9 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -20,7 +20,7 @@ import dev.kelpfs.storage.vacuum.CompactResult;
 import dev.kelpfs.storage.vacuum.Vacuum;
 import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeNumbers;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.storage.volume.VolumeOpener;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * tools.
  */
 public final class CompactCommand implements Command {
-    private static final int BYTES_OF_MIB_SHIFT = 20;
+    private static final int MIB_SHIFT = 20;
     private static final long MAX_PREALLOCATE_MIB = 1L << 24;
     private static final Set<String> METHODS = Set.of("data", "index");
 
@@ -42,7 +42,7 @@ public final class CompactCommand implements Command {
             Flag.integer("preallocateMB", 0, "space to preallocate for the new data file, in MiB"),
             Flag.toggle("dropUnreadable", false, "drop unreadable live records instead of aborting; their data is lost"),
             Flag.toggle("commit", false, "replace the old files with the new ones"),
-            OutputForm.FLAG)).toList());
+            OutputFormat.FLAG)).toList());
 
     @Override
     public String name() {
@@ -90,8 +90,8 @@ public final class CompactCommand implements Command {
         return tool.run(() -> compact(invocation, tool));
     }
 
-    private static boolean compact(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        OutputForm form = OutputForm.of(invocation);
+    private static boolean compact(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        OutputFormat form = OutputFormat.of(invocation);
         CompactOptions options = options(invocation);
         VolumeFiles files = VolumeFileFlags.one(invocation);
         try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), files.dataDirectory())) {
@@ -105,25 +105,25 @@ public final class CompactCommand implements Command {
         }
     }
 
-    private static CompactOptions options(Invocation invocation) throws WrongArgumentsException {
+    private static CompactOptions options(Invocation invocation) throws InvalidArgumentsException {
         String method = invocation.flags().text("method");
-        if (!METHODS.contains(method)) throw new WrongArgumentsException("-method must be data or index, got \"" + method + "\"");
+        if (!METHODS.contains(method)) throw new InvalidArgumentsException("-method must be data or index, got \"" + method + "\"");
         long preallocateMib = invocation.flags().integer("preallocateMB");
         if (preallocateMib < 0 || preallocateMib > MAX_PREALLOCATE_MIB) {
-            throw new WrongArgumentsException("-preallocateMB must be between 0 and " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
+            throw new InvalidArgumentsException("-preallocateMB must be between 0 and " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
         }
-        CompactOptions options = CompactOptions.DEFAULT.preallocating(preallocateMib << BYTES_OF_MIB_SHIFT).includingMarkedReadOnly();
+        CompactOptions options = CompactOptions.DEFAULT.preallocating(preallocateMib << MIB_SHIFT).includingMarkedReadOnly();
         return invocation.flags().isOn("dropUnreadable") ? options.droppingUnreadable() : options;
     }
 
     private static boolean compact(
-            Invocation invocation, ToolRun tool, Volume volume, CompactOptions options, OutputForm form) throws IOException {
+            Invocation invocation, ToolRun tool, Volume volume, CompactOptions options, OutputFormat form) throws IOException {
         Vacuum vacuum = new Vacuum(invocation.context().ticker(), Sleeper.sleeping());
-        VolumeNumbers before = volume.numbers();
+        VolumeStats before = volume.numbers();
         List<String> dropped = new ArrayList<>();
         CompactResult result;
         long live = Math.round(before.datBytes() * Math.clamp(1 - before.garbageRatio(), 0.0, 1.0));
-        try (Progress progress = invocation.progress("compacting " + volume.files().name(), "").of(0, live)) {
+        try (Progress progress = invocation.progress("compacting " + volume.files().name(), "").withTotal(0, live)) {
             result = vacuum.compact(volume, options, new CompactObserver() {
                 @Override
                 public void processed(long sourceBytes) {
@@ -136,28 +136,28 @@ public final class CompactCommand implements Command {
                 }
             });
         }
-        if (!(result instanceof CompactResult.Compacted made)) {
-            tool.say(failureReason(volume, result));
+        if (!(result instanceof CompactResult.Compacted compacted)) {
+            tool.printMessage(failureReason(volume, result));
             return false;
         }
         boolean commit = invocation.flags().isOn("commit");
         if (commit) {
             CommitResult outcome = vacuum.commit(volume);
             if (!(outcome instanceof CommitResult.Committed)) {
-                tool.say("failed to commit the compacted files of " + volume + "; the old files remain in use: " + failureReason(outcome));
+                tool.printMessage("failed to commit the compacted files of " + volume + "; the old files remain in use: " + failureReason(outcome));
                 return false;
             }
         }
         if (!commit && !vacuum.leave(volume)) throw new IOException("the compacted files of " + volume + " are missing");
-        dropped.forEach(detail -> tool.say("dropped: " + detail));
-        invocation.context().out().println(report(volume, before, made, dropped, commit, form));
+        dropped.forEach(detail -> tool.printMessage("dropped: " + detail));
+        invocation.context().out().println(report(volume, before, compacted, dropped, commit, form));
         return true;
     }
 
     private static String failureReason(Volume volume, CompactResult result) {
         return switch (result) {
             case CompactResult.Compacted _ -> throw new IllegalArgumentException("compaction succeeded");
-            case CompactResult.Refused(var reason) -> volume.readOnly().has(ReadOnlyCause.DAMAGED)
+            case CompactResult.Rejected(var reason) -> volume.readOnly().has(ReadOnlyCause.CORRUPT)
                     ? reason + "; run weed fix to rebuild the index, or pass -dropUnreadable to skip unreadable" + " records"
                     : reason;
             case CompactResult.NoSpace(var detail) -> detail;
@@ -171,7 +171,7 @@ public final class CompactCommand implements Command {
         return switch (result) {
             case CommitResult.Committed _ -> throw new IllegalArgumentException("commit succeeded");
             case CommitResult.NothingCompacted(var detail) -> detail;
-            case CommitResult.Refused(var reason) -> reason;
+            case CommitResult.Rejected(var reason) -> reason;
             case CommitResult.Outpaced(var detail) -> detail;
             case CommitResult.Unreadable(var _, var detail) -> detail;
             case CommitResult.NoSpace(var detail) -> detail;
@@ -180,21 +180,21 @@ public final class CompactCommand implements Command {
     }
 
     private static String report(
-            Volume volume, VolumeNumbers before, CompactResult.Compacted made, List<String> dropped, boolean committed,
-            OutputForm form) {
+            Volume volume, VolumeStats before, CompactResult.Compacted compacted, List<String> dropped, boolean committed,
+            OutputFormat form) {
         VolumeFiles files = volume.files();
         return switch (form) {
-            case TEXT -> files.name() + ": " + made.copied() + " files copied, " + made.expired() + " expired and " + made.dropped() + " unreadable files dropped; " + before.datBytes() + " -> " + made.datBytes() + " bytes\n" + (committed
+            case TEXT -> files.name() + ": " + compacted.copied() + " files copied, " + compacted.expired() + " expired and " + compacted.dropped() + " unreadable files dropped; " + before.datBytes() + " -> " + compacted.datBytes() + " bytes\n" + (committed
                             ? files.name() + ": the compacted files are committed"
                             : files.name() + ": the compacted files are " + files.compactedDat() + " and " + files.compactedIdx() + "; the old files remain in use until you run with -commit");
             case JSON -> JsonObject.of(json -> {
                 json.put("volume", files.name().id().value());
                 json.put("collection", files.name().collection().text());
-                json.put("copied", made.copied());
-                json.put("expired", made.expired());
+                json.put("copied", compacted.copied());
+                json.put("expired", compacted.expired());
                 json.put("dropped", dropped);
                 json.put("datBytesBefore", before.datBytes());
-                json.put("datBytesAfter", made.datBytes());
+                json.put("datBytesAfter", compacted.datBytes());
                 json.put("committed", committed);
                 json.put("dat", (committed ? files.dat() : files.compactedDat()).toString());
                 json.put("idx", (committed ? files.idx() : files.compactedIdx()).toString());

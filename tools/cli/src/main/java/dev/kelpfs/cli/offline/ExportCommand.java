@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -89,48 +89,48 @@ public final class ExportCommand implements Command {
         return tool.run(() -> export(invocation, tool));
     }
 
-    private static boolean export(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean export(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         String target = invocation.flags().text("o");
         FileNameTemplate template = FileNameTemplate.parse(invocation.flags().text("fileNameFormat"));
         boolean archive = target.equals(STDOUT) || target.endsWith(".tar");
         if (!archive && !target.isEmpty() && !target.equals(JSON)) {
-            throw new WrongArgumentsException("-o must be a .tar file name, - for stdout, or json for a listing, got \"" + target + "\"");
+            throw new InvalidArgumentsException("-o must be a .tar file name, - for stdout, or json for a listing, got \"" + target + "\"");
         }
-        ExportRun.Choice choice = choice(invocation);
+        ExportRun.Selection selection = selection(invocation);
         VolumeFiles files = VolumeFileFlags.one(invocation);
         ProcessContext process = invocation.context();
         if (archive && !template.isUnique()) {
-            tool.say("-fileNameFormat contains neither {{.Id}} nor {{.Key}}: files with the same name will" + " overwrite each other on extraction");
+            tool.printMessage("-fileNameFormat contains neither {{.Id}} nor {{.Key}}: files with the same name will" + " overwrite each other on extraction");
         }
         try (OfflineDirectory locked = OfflineDirectory.lockForReading(process, files.dataDirectory());
                 VolumeScan scan = VolumeScan.open(locked.context().disk(), locked.context().random(), files)) {
-            ExportRun run = new ExportRun(process, tool, scan, choice);
+            ExportRun run = new ExportRun(process, tool, scan, selection);
             if (!archive) {
-                OutputForm form = target.equals(JSON) ? OutputForm.JSON : OutputForm.TEXT;
+                OutputFormat form = target.equals(JSON) ? OutputFormat.JSON : OutputFormat.TEXT;
                 return run.into(new FileListing(process.out(), form, ZoneId.systemDefault()), false);
             }
             if (target.equals(STDOUT)) return run.into(new TarExport(new CheckedOutput(process.out()), template), true);
             try (DiskOutput out = new DiskOutput(process.disk().get(), LocalPath.of(target))) {
-                boolean all = run.into(new TarExport(out, template), true);
+                boolean allExported = run.into(new TarExport(out, template), true);
                 out.complete();
-                return all;
+                return allExported;
             }
         }
     }
 
-    private static ExportRun.Choice choice(Invocation invocation) throws WrongArgumentsException {
+    private static ExportRun.Selection selection(Invocation invocation) throws InvalidArgumentsException {
         long limit = invocation.flags().integer("limit");
-        if (limit < 0) throw new WrongArgumentsException("-limit must not be negative, got " + limit);
-        return new ExportRun.Choice(
+        if (limit < 0) throw new InvalidArgumentsException("-limit must not be negative, got " + limit);
+        return new ExportRun.Selection(
                 newer(invocation.flags().text("newer")), invocation.flags().isOn("deleted"), limit == 0 ? Long.MAX_VALUE : limit);
     }
 
-    private static OptionalLong newer(String text) throws WrongArgumentsException {
+    private static OptionalLong newer(String text) throws InvalidArgumentsException {
         if (text.isEmpty()) return OptionalLong.empty();
         try {
             return OptionalLong.of(LocalDateTime.parse(text, FileListing.LOCAL_TIME).atZone(ZoneId.systemDefault()).toEpochSecond());
-        } catch (DateTimeParseException unreadable) {
-            throw new WrongArgumentsException("-newer must be a local time such as 2006-01-02T15:04:05, got \"" + text + "\"");
+        } catch (DateTimeParseException malformed) {
+            throw new InvalidArgumentsException("-newer must be a local time such as 2006-01-02T15:04:05, got \"" + text + "\"");
         }
     }
 

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.offline;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.storage.needle.DamagedRecordException;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.repair.ScannedRecord;
 import dev.kelpfs.storage.repair.VolumeScan;
@@ -15,17 +15,17 @@ final class ExportRun {
     private final ProcessContext context;
     private final ToolRun tool;
     private final VolumeScan scan;
-    private final Choice choice;
-    private long steps;
-    private long taken;
+    private final Selection selection;
+    private long scanned;
+    private long exported;
     private long unreadable;
-    private long inChunks;
+    private long chunked;
 
-    ExportRun(ProcessContext context, ToolRun tool, VolumeScan scan, Choice choice) {
+    ExportRun(ProcessContext context, ToolRun tool, VolumeScan scan, Selection selection) {
         this.context = context;
         this.tool = tool;
         this.scan = scan;
-        this.choice = choice;
+        this.selection = selection;
     }
 
     /**
@@ -35,8 +35,8 @@ final class ExportRun {
      * @param deleted whether to include deleted and overwritten files
      * @param limit maximum number of files
      */
-    record Choice(OptionalLong sinceEpochSeconds, boolean deleted, long limit) {
-        boolean takes(NeedleMetadata metadata) {
+    record Selection(OptionalLong sinceEpochSeconds, boolean deleted, long limit) {
+        boolean matches(NeedleMetadata metadata) {
             long modified = metadata.lastModifiedEpochSeconds();
             return sinceEpochSeconds.isEmpty() || modified == 0 || modified >= sinceEpochSeconds.getAsLong();
         }
@@ -49,19 +49,19 @@ final class ExportRun {
      * @return false if any file was unreadable; each one has been reported
      */
     boolean into(ExportSink sink, boolean isArchive) throws IOException {
-        scan.warnings().forEach(tool::say);
-        try (Progress progress = context.progress().start("exporting " + scan.name(), "records", false).of(scan.rows(), 0)) {
+        scan.warnings().forEach(tool::printMessage);
+        try (Progress progress = context.progress().start("exporting " + scan.name(), "records", false).withTotal(scan.rows(), 0)) {
             scan.walk(record -> {
-                steps++;
-                if (isArchive) progress.counted(steps);
-                if (record.isLive() || (choice.deleted() && !record.isEmpty())) take(record, sink, isArchive);
-                return taken < choice.limit();
+                scanned++;
+                if (isArchive) progress.counted(scanned);
+                if (record.isLive() || (selection.deleted() && !record.isEmpty())) take(record, sink, isArchive);
+                return exported < selection.limit();
             });
         }
         sink.end();
-        if (unreadable > 0) tool.say("skipped " + unreadable + " unreadable files");
-        if (inChunks > 0) {
-            tool.say(inChunks + " files are chunked, and their chunks may be in other volumes;" + " the archive contains only their manifests. Use weed download to get these files from a" + " running cluster");
+        if (unreadable > 0) tool.printMessage("skipped " + unreadable + " unreadable files");
+        if (chunked > 0) {
+            tool.printMessage(chunked + " files are chunked, and their chunks may be in other volumes;" + " the archive contains only their manifests. Use weed download to get these files from a" + " running cluster");
         }
         return unreadable == 0;
     }
@@ -69,16 +69,16 @@ final class ExportRun {
     private void take(ScannedRecord record, ExportSink sink, boolean isArchive) throws IOException {
         try {
             NeedleMetadata metadata = record.metadata();
-            if (!choice.takes(metadata)) return;
-            sink.take(new ExportedFile(scan.name().id(), record, metadata));
-            taken++;
+            if (!selection.matches(metadata)) return;
+            sink.accept(new ExportedFile(scan.name().id(), record, metadata));
+            exported++;
             if (isArchive && metadata.isManifest()) {
-                inChunks++;
-                tool.say("chunk manifest only: " + scan.name().id() + "," + record.key() + " " + metadata.name());
+                chunked++;
+                tool.printMessage("chunk manifest only: " + scan.name().id() + "," + record.key() + " " + metadata.name());
             }
-        } catch (DamagedRecordException damaged) {
+        } catch (CorruptRecordException corrupt) {
             unreadable++;
-            tool.say("skipped: " + damaged.getMessage());
+            tool.printMessage("skipped: " + corrupt.getMessage());
         }
     }
 }

@@ -7,10 +7,10 @@ interface ExportSink {
     /**
      * Exports one file.
      *
-     * @throws dev.kelpfs.storage.needle.DamagedRecordException if the file is unreadable, in which case none of it is
+     * @throws dev.kelpfs.storage.needle.CorruptRecordException if the file is unreadable, in which case none of it is
      *     written
      */
-    void take(ExportedFile file) throws IOException;
+    void accept(ExportedFile file) throws IOException;
 
     /** Called after the last file. */
     default void end() throws IOException {}

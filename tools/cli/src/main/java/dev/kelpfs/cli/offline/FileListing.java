@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.repair.ScannedRecord;
@@ -17,27 +17,27 @@ import java.time.format.DateTimeFormatter;
 final class FileListing implements ExportSink {
     static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss");
 
-    private static final int LINES_BETWEEN_CHECKS = 1000;
+    private static final int LINES_PER_ERROR_CHECK = 1000;
 
     private final PrintStream out;
-    private final OutputForm form;
+    private final OutputFormat form;
     private final ZoneId zone;
     private long lines;
 
-    FileListing(PrintStream out, OutputForm form, ZoneId zone) {
+    FileListing(PrintStream out, OutputFormat form, ZoneId zone) {
         this.out = out;
         this.form = form;
         this.zone = zone;
-        if (form == OutputForm.TEXT) out.println("key\tname\tsize\tgzip\tmime\tmodified\tttl\tdeleted\tstart\tstop");
+        if (form == OutputFormat.TEXT) out.println("key\tname\tsize\tgzip\tmime\tmodified\tttl\tdeleted\tstart\tstop");
     }
 
     @Override
-    public void take(ExportedFile file) throws IOException {
+    public void accept(ExportedFile file) throws IOException {
         out.println(switch (form) {
             case TEXT -> text(file);
             case JSON -> json(file);
         });
-        if (++lines % LINES_BETWEEN_CHECKS == 0 && out.checkError()) throw new IOException("failed to write to stdout");
+        if (++lines % LINES_PER_ERROR_CHECK == 0 && out.checkError()) throw new IOException("failed to write to stdout");
     }
 
     private String text(ExportedFile file) {

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ final class FileNameTemplate {
         this.parts = List.copyOf(parts);
     }
 
-    static FileNameTemplate parse(String text) throws WrongArgumentsException {
+    static FileNameTemplate parse(String text) throws InvalidArgumentsException {
         List<Part> parts = new ArrayList<>();
         Matcher fields = FIELD.matcher(text);
         int at = 0;
@@ -51,23 +51,23 @@ final class FileNameTemplate {
             at = fields.end();
         }
         addText(parts, text.substring(at));
-        if (parts.isEmpty()) throw new WrongArgumentsException("-fileNameFormat must not be empty");
+        if (parts.isEmpty()) throw new InvalidArgumentsException("-fileNameFormat must not be empty");
         return new FileNameTemplate(parts);
     }
 
-    private static void addText(List<Part> parts, String text) throws WrongArgumentsException {
+    private static void addText(List<Part> parts, String text) throws InvalidArgumentsException {
         if (LEFT_OVER.matcher(text).find()) {
-            throw new WrongArgumentsException("-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text + "\"");
+            throw new InvalidArgumentsException("-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text + "\"");
         }
         if (!text.isEmpty()) parts.add(new Part.Text(text));
     }
 
-    private static Field field(String name) throws WrongArgumentsException {
+    private static Field field(String name) throws InvalidArgumentsException {
         for (Field field : Field.values()) {
             String known = field.name().charAt(0) + field.name().substring(1).toLowerCase(Locale.ROOT);
             if (known.equals(name)) return field;
         }
-        throw new WrongArgumentsException("-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
+        throw new InvalidArgumentsException("-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
     }
 
     /** Returns whether distinct files always get distinct names. */

@@ -4,9 +4,9 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public final class FixCommand implements Command {
     private static final String DAT = ".dat";
-    private static final String NO_CODING = "offline repair of erasure-coded volumes";
+    private static final String EC_REPAIR = "offline repair of erasure-coded volumes";
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("collection", "", "in a directory, fix only volumes in this collection"),
@@ -38,12 +38,12 @@ public final class FixCommand implements Command {
             VolumeFileFlags.INDEX_DIRECTORY,
             Flag.toggle("includeDeleted", true, "keep index entries for deletions and for deleted or overwritten files"),
             Flag.toggle("ignoreError", false, "index the valid records even if the data file is corrupt"),
-            OutputForm.FLAG,
-            Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier").refused("remote tiers"),
-            Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards").refused(NO_CODING),
-            Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume").later(NO_CODING),
-            Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume").later(NO_CODING),
-            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume").later(NO_CODING)));
+            OutputFormat.FLAG,
+            Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier").rejected("remote tiers"),
+            Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards").rejected(EC_REPAIR),
+            Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume").ignored(EC_REPAIR),
+            Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume").ignored(EC_REPAIR),
+            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume").ignored(EC_REPAIR)));
 
     @Override
     public String name() {
@@ -95,14 +95,14 @@ public final class FixCommand implements Command {
         return tool.run(() -> fix(invocation, tool));
     }
 
-    private static boolean fix(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
-        OutputForm form = OutputForm.of(invocation);
+    private static boolean fix(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        OutputFormat form = OutputFormat.of(invocation);
         if (invocation.arguments().isEmpty()) {
-            tool.say("nothing to do; specify .dat files or directories");
+            tool.printMessage("nothing to do; specify .dat files or directories");
             return true;
         }
         FixReport report = new FixReport(invocation.context().out(), tool, form);
-        for (Map.Entry<Path, List<VolumeFiles>> directory : chosen(invocation).entrySet()) {
+        for (Map.Entry<Path, List<VolumeFiles>> directory : selectedVolumes(invocation).entrySet()) {
             try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), directory.getKey())) {
                 for (VolumeFiles files : directory.getValue()) fixOne(invocation, locked, files, report);
             }
@@ -117,12 +117,12 @@ public final class FixCommand implements Command {
         try {
             Disk disk = locked.context().disk();
             IndexFix.Result result;
-            try (Progress progress = invocation.progress("fixing " + files.name(), "").of(0, disk.size(files.dat()))) {
+            try (Progress progress = invocation.progress("fixing " + files.name(), "").withTotal(0, disk.size(files.dat()))) {
                 result = IndexFix.run(locked.context().disk(), locked.context().random(), files, options, progress::reached);
             }
             switch (result) {
                 case IndexFix.Result.Rebuilt(var findings) -> report.rebuilt(files, findings);
-                case IndexFix.Result.Damaged(var findings) -> report.damaged(files, findings);
+                case IndexFix.Result.Corrupt(var findings) -> report.corrupt(files, findings);
             }
         } catch (IOException failed) {
             report.failed(files, String.valueOf(failed.getMessage()));
@@ -130,39 +130,39 @@ public final class FixCommand implements Command {
     }
 
     /** Returns the volumes to fix, by directory. */
-    private static Map<Path, List<VolumeFiles>> chosen(Invocation invocation) throws IOException, WrongArgumentsException {
+    private static Map<Path, List<VolumeFiles>> selectedVolumes(Invocation invocation) throws IOException, InvalidArgumentsException {
         CollectionName collection = VolumeFileFlags.collection(invocation);
         long id = invocation.flags().integer("volumeId");
         Optional<VolumeId> volume = id == 0 ? Optional.empty() : Optional.of(VolumeFileFlags.volumeId(id));
         Disk disk = invocation.context().disk().get();
-        Map<Path, List<VolumeFiles>> chosen = new LinkedHashMap<>();
+        Map<Path, List<VolumeFiles>> selectedVolumes = new LinkedHashMap<>();
         for (String argument : invocation.arguments()) {
             Path path = Path.of(argument);
             if (!disk.exists(path) && !disk.isDirectory(path)) throw new IOException(path + " does not exist");
             List<Path> dats = disk.isDirectory(path) ? dataFilesIn(disk, path) : List.of(path);
             boolean givenDirectory = disk.isDirectory(path);
-            int before = count(chosen);
+            int before = count(selectedVolumes);
             for (Path dat : dats) {
                 VolumeName name = nameOf(dat);
                 boolean selected = !givenDirectory
                         || ((collection.isDefault() || collection.equals(name.collection()))
                                 && (volume.isEmpty() || volume.get().equals(name.id())));
-                if (selected) add(chosen, invocation, dat, name);
+                if (selected) add(selectedVolumes, invocation, dat, name);
             }
-            if (count(chosen) == before) throw new IOException("no volume to fix in " + path + ": no matching .dat file");
+            if (count(selectedVolumes) == before) throw new IOException("no volume to fix in " + path + ": no matching .dat file");
         }
-        return chosen;
+        return selectedVolumes;
     }
 
-    private static int count(Map<Path, List<VolumeFiles>> chosen) {
-        return chosen.values().stream().mapToInt(List::size).sum();
+    private static int count(Map<Path, List<VolumeFiles>> selectedVolumes) {
+        return selectedVolumes.values().stream().mapToInt(List::size).sum();
     }
 
-    private static void add(Map<Path, List<VolumeFiles>> chosen, Invocation invocation, Path dat, VolumeName name) {
+    private static void add(Map<Path, List<VolumeFiles>> selectedVolumes, Invocation invocation, Path dat, VolumeName name) {
         Path directory = Optional.ofNullable(dat.getParent()).orElse(Path.of("."));
         VolumeFiles files = new VolumeFiles(name, directory, VolumeFileFlags.indexDirectory(invocation, directory));
-        List<VolumeFiles> there = chosen.computeIfAbsent(directory, _ -> new ArrayList<>());
-        if (!there.contains(files)) there.add(files);
+        List<VolumeFiles> inDirectory = selectedVolumes.computeIfAbsent(directory, _ -> new ArrayList<>());
+        if (!inDirectory.contains(files)) inDirectory.add(files);
     }
 
     private static List<Path> dataFilesIn(Disk disk, Path directory) throws IOException {
@@ -172,10 +172,10 @@ public final class FixCommand implements Command {
                 .toList();
     }
 
-    private static VolumeName nameOf(Path dat) throws WrongArgumentsException {
+    private static VolumeName nameOf(Path dat) throws InvalidArgumentsException {
         String file = dat.getFileName() == null ? "" : dat.getFileName().toString();
         return Optional.of(file).filter(text -> text.endsWith(DAT)).flatMap(text -> VolumeName.parse(base(text)))
-                .orElseThrow(() -> new WrongArgumentsException(dat + " is neither a directory nor a volume data file such as 7.dat or pictures_7.dat"));
+                .orElseThrow(() -> new InvalidArgumentsException(dat + " is neither a directory nor a volume data file such as 7.dat or pictures_7.dat"));
     }
 
     private static String base(String file) {

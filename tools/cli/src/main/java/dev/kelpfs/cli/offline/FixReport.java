@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.storage.files.VolumeFiles;
@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 final class FixReport {
     private final PrintStream out;
     private final ToolRun tool;
-    private final OutputForm form;
+    private final OutputFormat form;
     private int fixed;
-    private int left;
+    private int notFixed;
 
-    FixReport(PrintStream out, ToolRun tool, OutputForm form) {
+    FixReport(PrintStream out, ToolRun tool, OutputFormat form) {
         this.out = out;
         this.tool = tool;
         this.form = form;
@@ -38,11 +38,11 @@ final class FixReport {
         }
     }
 
-    void damaged(VolumeFiles files, Findings findings) {
-        left++;
+    void corrupt(VolumeFiles files, Findings findings) {
+        notFixed++;
         switch (form) {
             case TEXT -> {
-                tool.say(files.name() + " was not fixed: the data file is corrupt, so the index is unchanged;" + " restore the volume from another replica, or pass -ignoreError to index the valid records");
+                tool.printMessage(files.name() + " was not fixed: the data file is corrupt, so the index is unchanged;" + " restore the volume from another replica, or pass -ignoreError to index the valid records");
                 writeText(findings);
             }
             case JSON -> json(files, json -> {
@@ -54,9 +54,9 @@ final class FixReport {
     }
 
     void failed(VolumeFiles files, String reason) {
-        left++;
+        notFixed++;
         switch (form) {
-            case TEXT -> tool.say(files.name() + " was not fixed: " + reason);
+            case TEXT -> tool.printMessage(files.name() + " was not fixed: " + reason);
             case JSON -> json(files, json -> {
                 json.put("rebuilt", false);
                 json.put("error", reason);
@@ -65,22 +65,22 @@ final class FixReport {
     }
 
     void end() {
-        if (form == OutputForm.TEXT && fixed + left > 1) out.println(fixed + " volumes fixed, " + left + " not fixed");
+        if (form == OutputFormat.TEXT && fixed + notFixed > 1) out.println(fixed + " volumes fixed, " + notFixed + " not fixed");
     }
 
     boolean allFixed() {
-        return left == 0;
+        return notFixed == 0;
     }
 
     private void writeText(Findings findings) {
-        findings.told().forEach(damage -> tool.say("corrupt: " + damage));
-        long unreported = findings.damages() - findings.told().size();
-        if (unreported > 0) tool.say("and " + unreported + " more");
+        findings.messages().forEach(corruption -> tool.printMessage("corrupt: " + corruption));
+        long unreported = findings.corruptions() - findings.messages().size();
+        if (unreported > 0) tool.printMessage("and " + unreported + " more");
         if (findings.guesses() > 0) {
-            tool.say(findings.guesses() + " empty records were treated as deletions; without the old index they cannot be distinguished" + " from empty files");
+            tool.printMessage(findings.guesses() + " empty records were treated as deletions; without the old index they cannot be distinguished" + " from empty files");
         }
         if (findings.tornBytes() > 0) {
-            tool.say("the last " + findings.tornBytes() + " bytes are an incomplete record; on its next start, the volume server truncates them and" + " saves them next to the data file");
+            tool.printMessage("the last " + findings.tornBytes() + " bytes are an incomplete record; on its next start, the volume server truncates them and" + " saves them next to the data file");
         }
     }
 
@@ -89,8 +89,8 @@ final class FixReport {
         json.put("liveFiles", findings.liveNeedles());
         json.put("deadRecords", findings.deadRecords());
         json.put("guesses", findings.guesses());
-        json.put("damages", findings.damages());
-        json.put("damaged", findings.told());
+        json.put("damages", findings.corruptions());
+        json.put("damaged", findings.messages());
         json.put("tornBytes", findings.tornBytes());
     }
 

@@ -35,7 +35,7 @@ final class OfflineDirectory implements AutoCloseable {
         Disk disk = process.disk().get();
         if (!disk.isDirectory(directory)) throw new IOException(directory + " is not a directory");
         if (!disk.isWritable(directory)) throw new IOException(directory + " is not writable by this user");
-        return new OfflineDirectory(take(process, disk, directory), context(process, disk));
+        return new OfflineDirectory(acquire(process, disk, directory), context(process, disk));
     }
 
     /**
@@ -48,11 +48,11 @@ final class OfflineDirectory implements AutoCloseable {
         return new OfflineDirectory(null, context(process, disk));
     }
 
-    private static DiskLock take(ProcessContext process, Disk disk, Path directory) throws IOException {
+    private static DiskLock acquire(ProcessContext process, Disk disk, Path directory) throws IOException {
         RandomGenerator random = process.random().get();
         try {
             StoreEnvironment environment = new StoreEnvironment(disk, process.clock(), process.ticker(), random);
-            return DirectoryLock.take(environment, directory, Duration.ZERO);
+            return DirectoryLock.acquire(environment, directory, Duration.ZERO);
         } catch (LockHeldException held) {
             throw new IOException(held.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
                     held);

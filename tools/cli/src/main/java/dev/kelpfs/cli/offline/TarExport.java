@@ -17,7 +17,7 @@ final class TarExport implements ExportSink {
     }
 
     @Override
-    public void take(ExportedFile file) throws IOException {
+    public void accept(ExportedFile file) throws IOException {
         NeedleMetadata metadata = file.record().verify();
         tar.begin(name(file, metadata), metadata.dataBytes(), metadata.lastModifiedEpochSeconds());
         file.record().readData(metadata.dataBytes(), this::write);

@@ -17,15 +17,15 @@ import java.util.Map;
 final class TarWriter {
     private static final int BLOCK = 512;
     private static final int NAME_BYTES = 100;
-    private static final long MOST_OCTAL = 0_77777777777L;
+    private static final long MAX_OCTAL = 0_77777777777L;
     private static final int MODE = 0644;
-    private static final int CHECKSUM_AT = 148;
+    private static final int CHECKSUM_OFFSET = 148;
     private static final byte FILE = '0';
     private static final byte EXTENDED_HEADER = 'x';
 
     private final OutputStream out;
     /** Remaining bytes of the current file. */
-    private long left;
+    private long remaining;
     private int padding;
 
     TarWriter(OutputStream out) {
@@ -38,13 +38,13 @@ final class TarWriter {
      * @param modified modification time in seconds since the epoch; must not be negative
      */
     void begin(String name, long bytes, long modified) throws IOException {
-        if (left != 0) throw new IllegalStateException(left + " bytes are missing from the file before " + name);
+        if (remaining != 0) throw new IllegalStateException(remaining + " bytes are missing from the file before " + name);
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         Map<String, String> extended = new LinkedHashMap<>();
         // Bytes above 127 have no defined meaning in the ustar header.
         if (text.length > NAME_BYTES || text.length != name.length()) extended.put("path", name);
-        if (bytes > MOST_OCTAL) extended.put("size", Long.toString(bytes));
-        if (modified > MOST_OCTAL) extended.put("mtime", Long.toString(modified));
+        if (bytes > MAX_OCTAL) extended.put("size", Long.toString(bytes));
+        if (modified > MAX_OCTAL) extended.put("mtime", Long.toString(modified));
         if (!extended.isEmpty()) {
             byte[] records = records(extended);
             out.write(header("PaxHeader".getBytes(StandardCharsets.US_ASCII), records.length, 0, EXTENDED_HEADER));
@@ -52,22 +52,22 @@ final class TarWriter {
             out.write(new byte[padding(records.length)]);
         }
         out.write(header(text, bytes, modified, FILE));
-        left = bytes;
+        remaining = bytes;
         padding = padding(bytes);
     }
 
     void write(byte[] content, int from, int length) throws IOException {
-        if (length > left) throw new IllegalStateException("the file is longer than the size in its header");
+        if (length > remaining) throw new IllegalStateException("the file is longer than the size in its header");
         out.write(content, from, length);
-        left -= length;
-        if (left > 0) return;
+        remaining -= length;
+        if (remaining > 0) return;
         out.write(new byte[padding]);
         padding = 0;
     }
 
     /** Finishes the archive without closing the stream. */
     void finish() throws IOException {
-        if (left != 0) throw new IllegalStateException(left + " bytes are missing from the last file");
+        if (remaining != 0) throw new IllegalStateException(remaining + " bytes are missing from the last file");
         out.write(new byte[2 * BLOCK]);
         out.flush();
     }
@@ -95,15 +95,15 @@ final class TarWriter {
         octal(header, 100, 8, MODE);
         octal(header, 108, 8, 0);
         octal(header, 116, 8, 0);
-        octal(header, 124, 12, Math.min(bytes, MOST_OCTAL));
-        octal(header, 136, 12, Math.min(modified, MOST_OCTAL));
-        Arrays.fill(header, CHECKSUM_AT, CHECKSUM_AT + 8, (byte) ' ');
+        octal(header, 124, 12, Math.min(bytes, MAX_OCTAL));
+        octal(header, 136, 12, Math.min(modified, MAX_OCTAL));
+        Arrays.fill(header, CHECKSUM_OFFSET, CHECKSUM_OFFSET + 8, (byte) ' ');
         header[156] = type;
         byte[] magic = "ustar\00000".getBytes(StandardCharsets.US_ASCII);
         System.arraycopy(magic, 0, header, 257, magic.length);
         int sum = 0;
         for (byte each : header) sum += Byte.toUnsignedInt(each);
-        octal(header, CHECKSUM_AT, 7, sum);
+        octal(header, CHECKSUM_OFFSET, 7, sum);
         return header;
     }
 

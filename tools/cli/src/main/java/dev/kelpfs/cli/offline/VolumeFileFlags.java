@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.config.LocalPath;
@@ -29,9 +29,9 @@ final class VolumeFileFlags {
     private VolumeFileFlags() {}
 
     /** Returns the single volume that the flags identify. */
-    static VolumeFiles one(Invocation invocation) throws WrongArgumentsException, IOException {
+    static VolumeFiles one(Invocation invocation) throws InvalidArgumentsException, IOException {
         long id = invocation.flags().integer("volumeId");
-        if (id < 1) throw new WrongArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));
+        if (id < 1) throw new InvalidArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));
         VolumeName name = new VolumeName(collection(invocation), volumeId(id));
         Path directory = LocalPath.of(invocation.flags().text("dir"));
         VolumeFiles files = new VolumeFiles(name, directory, indexDirectory(invocation, directory));
@@ -39,19 +39,19 @@ final class VolumeFileFlags {
         return files;
     }
 
-    static CollectionName collection(Invocation invocation) throws WrongArgumentsException {
+    static CollectionName collection(Invocation invocation) throws InvalidArgumentsException {
         try {
             return new CollectionName(invocation.flags().text(COLLECTION.name()));
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-collection: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-collection: " + invalid.getMessage());
         }
     }
 
-    static VolumeId volumeId(long id) throws WrongArgumentsException {
+    static VolumeId volumeId(long id) throws InvalidArgumentsException {
         try {
             return VolumeId.parse(Long.toString(id));
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-volumeId: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-volumeId: " + invalid.getMessage());
         }
     }
 

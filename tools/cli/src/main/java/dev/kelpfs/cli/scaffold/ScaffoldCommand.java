@@ -5,7 +5,7 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -67,7 +67,7 @@ public final class ScaffoldCommand implements Command {
         return tool.run(() -> {
             String name = invocation.flags().text("config");
             if (!SAMPLES.contains(name)) {
-                throw new WrongArgumentsException("need a valid -config option: one of " + String.join(", ", SAMPLES));
+                throw new InvalidArgumentsException("need a valid -config option: one of " + String.join(", ", SAMPLES));
             }
             String directory = invocation.flags().text("output");
             if (directory.isEmpty()) {
@@ -77,7 +77,7 @@ public final class ScaffoldCommand implements Command {
                 if (Files.exists(file)) throw new IOException(file + " already exists; move it, or omit -output");
                 Files.createDirectories(LocalPath.of(directory));
                 Files.writeString(file, sample(name));
-                tool.say("wrote " + file.toAbsolutePath().normalize());
+                tool.printMessage("wrote " + file.toAbsolutePath().normalize());
             }
             return true;
         });

@@ -32,13 +32,13 @@ public final class AdminCommand implements ServingCommand {
         flags.add(Flag.text("masters", "", "deprecated alias for -master"));
         flags.add(Flag.text("filer", "", "filer addresses, such as a:8888,b:8888; empty discovers them through the masters"));
         flags.add(Flag.text("s3", "", "S3 gateway for bucket operations, such as http://localhost:8333; empty uses one run by weed s3"));
-        flags.add(Flag.text("filerGroup", "", "filer group").later("filer groups in the console"));
+        flags.add(Flag.text("filerGroup", "", "filer group").ignored("filer groups in the console"));
         flags.add(AdminFlags.LOGINS.get(0).named("adminUser"));
         flags.add(AdminFlags.LOGINS.get(1).named("adminPassword"));
         flags.add(AdminFlags.LOGINS.get(2));
         flags.add(AdminFlags.LOGINS.get(3));
-        flags.add(Flag.integer("iceberg.port", 8181, "").later("tables"));
-        flags.add(Flag.integer("lance.port", 9101, "").later("tables"));
+        flags.add(Flag.integer("iceberg.port", 8181, "").ignored("tables"));
+        flags.add(Flag.integer("lance.port", 9101, "").ignored("tables"));
         return flags;
     }
 
@@ -104,8 +104,8 @@ public final class AdminCommand implements ServingCommand {
     private static List<ServerAddress> addresses(ScopedFlags flags, String name) throws StartException {
         try {
             return ServerAddress.parseList(flags.text(name));
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + name + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + name + ": " + invalid.getMessage(), invalid);
         }
     }
 }

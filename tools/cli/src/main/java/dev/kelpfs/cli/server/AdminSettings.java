@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class AdminSettings {
     static final String KIND = "console";
     static final String ROLE = "admin";
-    private static final String HERE = "localhost";
+    private static final String LOCALHOST = "localhost";
 
     private AdminSettings() {}
 
@@ -35,8 +35,8 @@ final class AdminSettings {
     static ServerSettings server(ScopedFlags flags, String process, String advertised, OptionalInt metrics, SecuritySettings security)
             throws StartException {
         String bind = flags.text("ip.bind").isEmpty() ? process : flags.text("ip.bind");
-        Listeners listeners = new Listeners(bind.isEmpty() ? HERE : bind, flags.port("port"), 0, "", metrics);
-        return new ServerSettings(bind.isEmpty() ? HERE : advertised, listeners, security);
+        Listeners listeners = new Listeners(bind.isEmpty() ? LOCALHOST : bind, flags.port("port"), 0, "", metrics);
+        return new ServerSettings(bind.isEmpty() ? LOCALHOST : advertised, listeners, security);
     }
 
     static ConsoleConfig.Options options(
@@ -48,8 +48,8 @@ final class AdminSettings {
         }
         try {
             return new ConsoleConfig.Options(prefix, flags.isOn("readOnly"), login, ProviderLogin.all(configuration, files));
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 

@@ -63,7 +63,7 @@ final class CombinedSettings {
     }
 
     /** Describes where data and metadata are stored, for display. */
-    String place() {
+    String storageLocation() {
         String paths = dataDirectories.stream().map(path -> path.toAbsolutePath().normalize().toString()).collect(Collectors.joining(", "));
         return flags.text("dir").isEmpty() ? paths + ", which many systems clear at boot; use -dir to choose another location" : paths;
     }
@@ -100,10 +100,10 @@ final class CombinedSettings {
     /** Returns the filer settings, or empty unless {@code -filer} or a service that needs a filer is enabled. */
     Optional<FilerConfig> filer() throws StartException {
         if (!hasFiler(flags)) return Optional.empty();
-        boolean isAlone = !flags.isOn("master") && !flags.isOn("volume");
+        boolean isStandalone = !flags.isOn("master") && !flags.isOn("volume");
         return Optional.of(new FilerSettings(filerFlags, configuration, context).config(new FilerSettings.Process(
-                otherHosts.settings(filerFlags, isAlone ? metricsPort() : 0, security), masters(),
-                new NamesDirectory(context).find(configuration, this::masterDirectory, masterDirectory().toString()),
+                otherHosts.settings(filerFlags, isStandalone ? metricsPort() : 0, security), masters(),
+                new MetadataDirectory(context).find(configuration, this::masterDirectory, masterDirectory().toString()),
                 filerFlags.optionalPort("port.public"), flags.text("dataCenter"), flags.text("rack"),
                 flags.isOn(VolumeFlags.UNTRUSTED_ENDPOINTS.name()))));
     }
@@ -142,13 +142,13 @@ final class CombinedSettings {
      */
     Optional<ConsoleConfig> console(Supplier<Optional<URI>> gateway) throws StartException {
         if (!flags.isOn("admin")) return Optional.empty();
-        ScopedFlags own = new ScopedFlags(flags, ServerCommand.ADMIN);
-        String directory = own.text("dataDir");
+        ScopedFlags adminFlags = new ScopedFlags(flags, ServerCommand.ADMIN);
+        String directory = adminFlags.text("dataDir");
         return Optional.of(new ConsoleConfig(
-                AdminSettings.server(own, flags.text("ip.bind"), otherHosts.advertised(), OptionalInt.empty(), security), identities(),
-                masters(), gateway, AdminSettings.gateway(own, "s3.url"),
+                AdminSettings.server(adminFlags, flags.text("ip.bind"), otherHosts.advertised(), OptionalInt.empty(), security), identities(),
+                masters(), gateway, AdminSettings.gateway(adminFlags, "s3.url"),
                 Optional.of(directory.isEmpty() ? dataDirectories.getFirst().resolve("admin") : LocalPath.of(directory)),
-                AdminSettings.options(own, AdminSettings.login(own.text("user"), own.text("password")), configuration, context.files())));
+                AdminSettings.options(adminFlags, AdminSettings.login(adminFlags.text("user"), adminFlags.text("password")), configuration, context.files())));
     }
 
     /** Returns the S3 gateway's identities, which all gateways share. */

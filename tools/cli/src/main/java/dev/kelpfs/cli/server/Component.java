@@ -24,10 +24,10 @@ record Component(String kind, String role, ServerFactory factory, List<Companion
     }
 
     /** Returns a copy that hands the started server to other components in this process. */
-    Component startedInto(Consumer<Server> user) {
+    Component onStarted(Consumer<Server> listener) {
         return new Component(kind, role, context -> {
             Server server = factory.start(context);
-            user.accept(server);
+            listener.accept(server);
             return server;
         }, companions);
     }

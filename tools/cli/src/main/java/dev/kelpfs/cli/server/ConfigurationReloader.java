@@ -29,7 +29,7 @@ final class ConfigurationReloader implements AutoCloseable {
      *     if they are invalid
      * @param reload any other action that the server takes on SIGHUP
      */
-    private record Part(Consumer<SecuritySettings> guardBy, Runnable reload) {}
+    private record Part(Consumer<SecuritySettings> applySecurity, Runnable reload) {}
 
     private final ServerConfiguration configuration;
     private final String whiteList;
@@ -54,9 +54,9 @@ final class ConfigurationReloader implements AutoCloseable {
     }
 
     /** Registers a started server. If SIGHUP arrived while it was starting, it gets the reloaded settings. */
-    synchronized void add(Consumer<SecuritySettings> guardBy, Runnable reload) {
-        parts.add(new Part(guardBy, reload));
-        if (latest != null) guardBy.accept(latest);
+    synchronized void add(Consumer<SecuritySettings> applySecurity, Runnable reload) {
+        parts.add(new Part(applySecurity, reload));
+        if (latest != null) applySecurity.accept(latest);
     }
 
     /** Reloads the settings. Called on SIGHUP. */
@@ -64,25 +64,25 @@ final class ConfigurationReloader implements AutoCloseable {
         List<Part> running;
         synchronized (this) {
             refreshCertificates();
-            readAgain();
+            reloadSecurity();
             running = List.copyOf(parts);
         }
         running.forEach(part -> part.reload().run());
     }
 
     @GuardedBy("this")
-    private void readAgain() {
+    private void reloadSecurity() {
         try {
-            Configuration fresh = configuration.readAgain();
+            Configuration fresh = configuration.reload();
             fresh.warnings().forEach(warning -> LOG.warn("{}", warning));
             SecuritySettings security = SecuritySettings.of(fresh, whiteList);
             // All servers get the same settings, so if they are invalid, the first server rejects them before any has
             // changed.
-            parts.forEach(part -> part.guardBy().accept(security));
+            parts.forEach(part -> part.applySecurity().accept(security));
             latest = security;
             LOG.info("HUP: reloaded white list, signing keys and certificates; other settings require a restart");
-        } catch (ConfigurationException | IllegalArgumentException broken) {
-            LOG.error("HUP: failed to reload white list and signing keys: {}", broken.getMessage());
+        } catch (ConfigurationException | IllegalArgumentException invalid) {
+            LOG.error("HUP: failed to reload white list and signing keys: {}", invalid.getMessage());
         }
     }
 

@@ -43,15 +43,15 @@ final class EventQueues implements EventTargets {
         try {
             List<URI> endpoints = endpoints(definition);
             target = new Target(NotificationSettings.openMessages(kind, Configuration.of(variables), files), endpoints);
-        } catch (ConfigurationException wrong) {
-            throw new IOException("invalid target definition: " + wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new IOException("invalid target definition: " + invalid.getMessage(), invalid);
         }
         try {
             target.check();
             return target;
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             target.close();
-            throw refused;
+            throw rejected;
         }
     }
 
@@ -63,9 +63,9 @@ final class EventQueues implements EventTargets {
         for (String address : addresses) {
             try {
                 endpoints.add(new URI(address).resolve("/"));
-            } catch (URISyntaxException wrong) {
+            } catch (URISyntaxException invalid) {
                 throw new ConfigurationException(
-                        "target address is not a valid URL: " + wrong.getReason() + " at position " + wrong.getIndex(), wrong);
+                        "target address is not a valid URL: " + invalid.getReason() + " at position " + invalid.getIndex(), invalid);
             }
         }
         return endpoints;
@@ -86,8 +86,8 @@ final class EventQueues implements EventTargets {
             check();
             try {
                 queue.send(key, json);
-            } catch (NotificationQueue.RefusedException refused) {
-                throw new RefusedException(String.valueOf(refused.getMessage()));
+            } catch (NotificationQueue.RejectedException rejected) {
+                throw new RejectedException(String.valueOf(rejected.getMessage()));
             } catch (MessageQueue.GoneException gone) {
                 throw new GoneException(String.valueOf(gone.getMessage()));
             }

@@ -32,7 +32,7 @@ public final class FilerCommand implements ServingCommand {
 
     private static final FlagTable FLAGS = FlagTable.of(
             Stream.of(
-                            FilerFlags.SHARED, FilerFlags.ALONE, S3_FLAGS, WEBDAV_FLAGS, SFTP_FLAGS, UnsupportedServiceFlags.OF_FILER,
+                            FilerFlags.SHARED, FilerFlags.STANDALONE, S3_FLAGS, WEBDAV_FLAGS, SFTP_FLAGS, UnsupportedServiceFlags.FILER_FLAGS,
                             ProcessFlags.ALL)
                     .flatMap(List<Flag>::stream).toList());
 
@@ -121,16 +121,16 @@ public final class FilerCommand implements ServingCommand {
         return components;
     }
 
-    private static Path directory(Invocation invocation, Configuration configuration, String usual) throws StartException {
-        return new NamesDirectory(invocation.context()).find(
-                configuration, () -> new DirectoryFlags(invocation.context()).prepare("defaultStoreDir", usual), usual);
+    private static Path directory(Invocation invocation, Configuration configuration, String defaultDirectory) throws StartException {
+        return new MetadataDirectory(invocation.context()).find(
+                configuration, () -> new DirectoryFlags(invocation.context()).prepare("defaultStoreDir", defaultDirectory), defaultDirectory);
     }
 
     private static List<ServerAddress> masters(ScopedFlags flags) throws StartException {
         try {
             return ServerAddress.parseList(flags.text("master"));
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-master: " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-master: " + invalid.getMessage(), invalid);
         }
     }
 }

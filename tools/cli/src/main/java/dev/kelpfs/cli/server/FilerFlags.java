@@ -30,14 +30,14 @@ final class FilerFlags {
             Flag.text("localSocket", "", "Unix socket for local HTTP access; defaults to /tmp/seaweedfs-filer-<port>.sock"));
 
     /** Flags specific to {@code weed filer}, in addition to the common server and gateway flags. */
-    static final List<Flag> ALONE = List.of(
+    static final List<Flag> STANDALONE = List.of(
             Flag.text("master", "localhost:9333", "master addresses, such as a:9333,b:9333"),
             Flag.text("defaultStoreDir", ".", "directory for the filer's metadata store"),
             Flag.integer("port.readonly", 0, "additional read-only HTTP port; 0 for none"),
             Flag.text("dataCenter", "", "preferred data center for new data"),
             Flag.text("rack", "", "preferred rack for new data"),
             Flag.toggle("allowUntrustedRemoteEndpoints", false, "allow remote storage endpoints on any network"),
-            Flag.toggle("disableHttp", false, "serve only gRPC").refused("gRPC-only filer mode"),
+            Flag.toggle("disableHttp", false, "serve only gRPC").rejected("gRPC-only filer mode"),
             Flag.toggle("s3", false, "also start an S3 gateway"),
             Flag.toggle("webdav", false, "also start a WebDAV server"),
             Flag.toggle("sftp", false, "also start an SFTP server"));

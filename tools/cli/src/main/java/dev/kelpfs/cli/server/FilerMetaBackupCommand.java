@@ -8,11 +8,11 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
-import dev.kelpfs.filer.replication.NameCopy;
+import dev.kelpfs.filer.replication.MetadataCopy;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
@@ -30,15 +30,15 @@ import java.util.concurrent.Executors;
 public final class FilerMetaBackupCommand implements Command {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int REPORT_SECONDS = 60;
-    private static final String PARTS = "partial metadata backup";
+    private static final String PARTIAL_BACKUP = "partial metadata backup";
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "address of the filer to back up"),
             Flag.text("config", "", "file in filer.toml format that configures the backup store"),
             Flag.text("defaultStoreDir", ".", "backup directory, if that file does not configure a database"),
-            Flag.text("filerDir", "/", "filer directory to back up").refused(PARTS),
-            Flag.text("includePrefixes", "", "back up only these directories").refused(PARTS),
-            Flag.text("excludePrefixes", "", "exclude these directories").refused(PARTS),
-            Flag.toggle("restart", false, "redo the full copy").refused("way to redo the copy in the same store (use an empty store)")));
+            Flag.text("filerDir", "/", "filer directory to back up").rejected(PARTIAL_BACKUP),
+            Flag.text("includePrefixes", "", "back up only these directories").rejected(PARTIAL_BACKUP),
+            Flag.text("excludePrefixes", "", "exclude these directories").rejected(PARTIAL_BACKUP),
+            Flag.toggle("restart", false, "redo the full copy").rejected("way to redo the copy in the same store (use an empty store)")));
 
     @Override
     public String name() {
@@ -73,46 +73,46 @@ public final class FilerMetaBackupCommand implements Command {
     public ExitCode run(Invocation invocation) throws StartException {
         Path file = LocalPath.of(invocation.flags().text("config"));
         if (!Files.isRegularFile(file)) throw new StartException("-config must be a file in filer.toml format, got \"" + file + "\"");
-        StoreMigration.Target target = OtherStore.of(invocation.context(), file, invocation.flags().text("defaultStoreDir"));
+        StoreMigration.Target target = TargetStore.of(invocation.context(), file, invocation.flags().text("defaultStoreDir"));
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> follow(invocation, tool, target));
     }
 
     private static boolean follow(Invocation invocation, ToolRun tool, StoreMigration.Target target)
-            throws IOException, WrongArgumentsException {
+            throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         FilerAccess.await(invocation, tool, "filer").close();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::say));
+                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
                 StoreMigration backup = StoreMigration.open(FilerMigrateCommand.filer(invocation), target, new StoreMigration.Environment(
                         context.disk().get(), context.clock(), context.ticker(), context.random().get(), channels))) {
             backup.copy().follow();
             Thread report = Thread.ofVirtual().start(() -> report(context, tool, backup.copy()));
             try {
-                context.signals().take(() -> { });
+                context.signals().install(() -> { });
                 context.signals().awaitStop();
             } finally {
                 report.interrupt();
             }
             return true;
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private static void report(ProcessContext context, ToolRun tool, NameCopy copy) {
+    private static void report(ProcessContext context, ToolRun tool, MetadataCopy copy) {
         try {
             boolean wasComplete = false;
             for (int second = 1; ; second++) {
                 context.ticker().sleep(SECOND);
                 FollowedFiler status = copy.status();
                 boolean isComplete = status.getBehindMillis() >= 0;
-                if (isComplete && !wasComplete) tool.say("initial copy complete; following changes");
-                else if (second % REPORT_SECONDS == 0) tool.say(text(status));
+                if (isComplete && !wasComplete) tool.printMessage("initial copy complete; following changes");
+                else if (second % REPORT_SECONDS == 0) tool.printMessage(text(status));
                 wasComplete |= isComplete;
             }
         } catch (InterruptedException stopping) {
@@ -122,7 +122,7 @@ public final class FilerMetaBackupCommand implements Command {
 
     private static String text(FollowedFiler status) {
         String behind = status.getBehindMillis() < 0 ? "initial copy in progress" : status.getBehindMillis() / 1000 + " s behind";
-        String waits = status.getProblem().isEmpty() ? "" : "; waiting: " + status.getProblem();
-        return behind + ", " + status.getApplied() + " changes applied" + waits;
+        String waiting = status.getProblem().isEmpty() ? "" : "; waiting: " + status.getProblem();
+        return behind + ", " + status.getApplied() + " changes applied" + waiting;
     }
 }

@@ -8,12 +8,12 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
-import dev.kelpfs.filer.replication.NameCopy;
+import dev.kelpfs.filer.replication.MetadataCopy;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 
 /** The {@code weed filer.migrate} command. Specific to Kelp. */
 public final class FilerMigrateCommand implements Command {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "address of the running source filer"),
@@ -92,47 +92,47 @@ public final class FilerMigrateCommand implements Command {
         if (!Files.isRegularFile(directory.resolve("filer.toml"))) {
             throw new StartException("-to must be a directory that contains a filer.toml, got \"" + directory + "\"");
         }
-        return OtherStore.of(invocation.context(), directory.resolve("filer.toml"), invocation.flags().text("defaultStoreDir"));
+        return TargetStore.of(invocation.context(), directory.resolve("filer.toml"), invocation.flags().text("defaultStoreDir"));
     }
 
     private static boolean migrate(Invocation invocation, ToolRun tool, StoreMigration.Target target)
-            throws IOException, WrongArgumentsException {
+            throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         // Fail fast if the filer is unreachable; the copy itself would wait indefinitely.
         FilerAccess.connect(invocation, tool, "filer").close();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::say));
+                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
                 StoreMigration migration = StoreMigration.open(filer(invocation), target, new StoreMigration.Environment(
                         context.disk().get(), context.clock(), context.ticker(), context.random().get(), channels))) {
-            NameCopy copy = migration.copy();
+            MetadataCopy copy = migration.copy();
             try (Progress progress = invocation.progress("copying", "entries")) {
-                Thread looking = Thread.ofVirtual().start(() -> count(context, copy, progress));
+                Thread poller = Thread.ofVirtual().start(() -> count(context, copy, progress));
                 try {
                     copy.copy();
                 } finally {
-                    looking.interrupt();
+                    poller.interrupt();
                 }
             }
             context.out().println("copied " + copy.applied() + " entries; comparing");
-            NameCopy.Comparison found;
+            MetadataCopy.Comparison comparison;
             try (Progress _ = invocation.progress("comparing", "")) {
-                found = copy.compare();
+                comparison = copy.compare();
             }
-            found.different().forEach(directory -> context.out().println("differs: " + directory));
-            context.out().println(found.different().isEmpty()
-                    ? "all " + found.directories() + " directories match. Start a filer with the new filer.toml alongside the old one, and" + " switch clients to it"
-                    : found.different().size() + " of " + found.directories() + " directories differ; run the command again");
-            return found.different().isEmpty();
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+            comparison.different().forEach(directory -> context.out().println("differs: " + directory));
+            context.out().println(comparison.different().isEmpty()
+                    ? "all " + comparison.directories() + " directories match. Start a filer with the new filer.toml alongside the old one, and" + " switch clients to it"
+                    : comparison.different().size() + " of " + comparison.directories() + " directories differ; run the command again");
+            return comparison.different().isEmpty();
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
     }
 
-    private static void count(ProcessContext context, NameCopy copy, Progress progress) {
+    private static void count(ProcessContext context, MetadataCopy copy, Progress progress) {
         try {
             while (true) {
-                context.ticker().sleep(BETWEEN_LOOKS);
+                context.ticker().sleep(POLL_INTERVAL);
                 progress.counted(copy.applied());
             }
         } catch (InterruptedException done) {
@@ -141,11 +141,11 @@ public final class FilerMigrateCommand implements Command {
     }
 
     /** Returns the value of {@code -filer}. */
-    static ServerAddress filer(Invocation invocation) throws WrongArgumentsException {
+    static ServerAddress filer(Invocation invocation) throws InvalidArgumentsException {
         try {
             return ServerAddress.parse(invocation.flags().text("filer"));
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-filer: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-filer: " + invalid.getMessage());
         }
     }
 }

@@ -27,8 +27,8 @@ final class FilerNotifications {
         List<NotificationQueue> queues;
         try {
             queues = NotificationSettings.open(configuration);
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
         if (queues.isEmpty()) return filer;
         return new Component(filer.kind(), filer.role(), filer.factory(), List.of((server, environment) -> {
@@ -40,7 +40,7 @@ final class FilerNotifications {
 
     private static Notifications start(Server server, List<NotificationQueue> queues, ServerEnvironment environment) throws IOException {
         FilerClient client = FilerClient.connect(FilerClientOptions.of(server.address())
-                .withTls(server.toOthers()));
+                .withTls(server.clientTls()));
         return Notifications.start(client, queues, environment.clock(), environment.ticker(), environment.random());
     }
 }

@@ -56,10 +56,10 @@ final class FilerSettings {
     FilerConfig config(Process process) throws StartException {
         try {
             Optional<String> database = FilerKeys.database(configuration);
-            if (database.isEmpty()) new NamesDirectory(context).requireNoOtherNames(process.directory());
+            if (database.isEmpty()) new MetadataDirectory(context).requireNoSeaweedStore(process.directory());
             FilerConfig config = FilerKeys.apply(configuration, new FilerConfig(
                     LocalSocketFlag.apply(flags, process.server(), "filer"), process.masters(),
-                    Optional.of(process.directory().resolve(NamesDirectory.STORE)),
+                    Optional.of(process.directory().resolve(MetadataDirectory.STORE)),
                     Optional.empty(),
                     flags.text("filerGroup"),
                     EntryPath.parse("/buckets"),
@@ -69,8 +69,8 @@ final class FilerSettings {
                     http(process.readOnlyPort()), process.allowsAllEndpoints() ? EndpointPolicy.ANY : EndpointPolicy.CONFIGURED));
             return database.isEmpty() ? config
                     : config.withDatabase(StoreLibraries.choice(database.get(), configuration, context.files()));
-        } catch (IllegalArgumentException | ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (IllegalArgumentException | ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 

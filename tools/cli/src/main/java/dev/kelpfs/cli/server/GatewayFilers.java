@@ -16,8 +16,8 @@ final class GatewayFilers {
         try {
             List<ServerAddress> filers = ServerAddress.parseList(flags.text(FLAG.name()));
             if (!filers.isEmpty()) return filers;
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-filer: " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-filer: " + invalid.getMessage(), invalid);
         }
         throw new StartException("-filer is empty; expected the host:port of at least one filer");
     }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * @param metricsBind listen address for the metrics port
  */
 record HostAddresses(String advertised, String bind, String metricsBind) {
-    private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
+    private static final Set<String> WILDCARD_ADDRESSES = Set.of("", "0.0.0.0", "::", "[::]");
 
     /** Resolves the addresses from {@code -ip}, {@code -ip.bind} and {@code -metricsIp}. */
     static HostAddresses of(FlagValues flags, Supplier<String> detected) {
@@ -31,7 +31,7 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
      * @param detected used if the server binds the wildcard address
      */
     static String reachable(String bind, Supplier<String> detected) {
-        return EVERY_ADDRESS.contains(bind) ? detected.get() : bind;
+        return WILDCARD_ADDRESSES.contains(bind) ? detected.get() : bind;
     }
 
     /** Like {@link #of(FlagValues, Supplier)}, but with a given advertised name. */
@@ -43,8 +43,8 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
 
     /** Applies a component's own {@code ip.bind} override. Its metrics stay on the process-wide address. */
     HostAddresses of(ScopedFlags component) {
-        String own = component.text("ip.bind");
-        return own.isEmpty() ? this : new HostAddresses(reachable(own, () -> advertised), own, metricsBind);
+        String override = component.text("ip.bind");
+        return override.isEmpty() ? this : new HostAddresses(reachable(override, () -> advertised), override, metricsBind);
     }
 
     /**

@@ -53,13 +53,13 @@ final class MaintenanceScripts implements AutoCloseable {
     private MaintenanceScripts(Server master, Maintenance settings, ServerEnvironment environment) {
         this.master = master.address();
         this.script = withLock(settings.scripts());
-        this.channels = new RpcChannels(environment.rpc(), master.toOthers());
-        this.tls = master.toOthers();
+        this.channels = new RpcChannels(environment.rpc(), master.clientTls());
+        this.tls = master.clientTls();
         this.clock = environment.clock();
         this.ticker = environment.ticker();
         this.random = environment.random();
         this.task = new PeriodicTask("running master.maintenance.scripts", Thread.ofVirtual().name("kelp-maintenance-scripts").factory(),
-                ticker, Duration.ofMinutes(settings.sleepMinutes()), this::runIfLeading);
+                ticker, Duration.ofMinutes(settings.sleepMinutes()), this::runIfLeader);
     }
 
     /** Returns the companions for a master, or none if no scripts are configured. */
@@ -80,11 +80,11 @@ final class MaintenanceScripts implements AutoCloseable {
         return commands.contains("lock") ? commands : "lock\n" + commands + "\nunlock\n";
     }
 
-    private void runIfLeading() throws InterruptedException {
-        if (leads()) run();
+    private void runIfLeader() throws InterruptedException {
+        if (isLeader()) run();
     }
 
-    private boolean leads() {
+    private boolean isLeader() {
         try {
             return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .health(HealthRequest.getDefaultInstance()).getLeads();

@@ -19,7 +19,7 @@ public final class MasterCommand implements ServingCommand {
     private static final String ROLE = "master";
 
     private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(MasterFlags.SHARED, MasterFlags.ALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
+            Stream.of(MasterFlags.SHARED, MasterFlags.STANDALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
 
     @Override
     public String name() {

@@ -23,13 +23,13 @@ final class MasterFlags {
             Flag.integer("encodeFullPercent", 95, "erasure-code only volumes that have reached this percentage of the size limit"),
             Flag.duration("encodeQuietFor", "1h", "erasure-code only volumes that have not been modified for this long"),
             Flag.text("metrics.address", "", "host:port of a Prometheus Pushgateway for all servers")
-                    .later("metrics push; scrape Kelp servers instead, see -metricsPort"),
+                    .ignored("metrics push; scrape Kelp servers instead, see -metricsPort"),
             Flag.integer("metrics.intervalSeconds", 15, "interval between metrics pushes")
-                    .later("metrics push; scrape Kelp servers instead, see -metricsPort"),
+                    .ignored("metrics push; scrape Kelp servers instead, see -metricsPort"),
             Flag.toggle("resumeState", true, "resume from the existing state at startup")
-                    .later("way to discard existing state; it is always used, so that ids are never reused"),
+                    .ignored("way to discard existing state; it is always used, so that ids are never reused"),
             Flag.toggle("raftHashicorp", false, "use SeaweedFS's alternative Raft library")
-                    .later("alternative Raft library"),
+                    .ignored("alternative Raft library"),
             Flag.toggle("raftBootstrap", false,
                     "bootstrap a new cluster with a majority of -peers;" + " use only if the others never belonged to a cluster. Ignored if state exists"),
             Flag.duration("heartbeatInterval", "300ms",
@@ -40,10 +40,10 @@ final class MasterFlags {
             Flag.text("telemetry.url", "", "accepted for compatibility; Kelp never sends telemetry"));
 
     /** Flags specific to {@code weed master}, in addition to the common server flags. */
-    static final List<Flag> ALONE = List.of(
+    static final List<Flag> STANDALONE = List.of(
             Flag.text("mdir", "", "directory for the master's state; defaults to the system's temporary directory"),
             Flag.toggle("disableHttp", false, "serve clients only over gRPC; status and health checks stay on HTTP"),
-            Flag.integer("pulseSeconds", 5, "accepted for compatibility").later("configurable pulse interval; it is fixed at 5 seconds"));
+            Flag.integer("pulseSeconds", 5, "accepted for compatibility").ignored("configurable pulse interval; it is fixed at 5 seconds"));
 
     private MasterFlags() {}
 }

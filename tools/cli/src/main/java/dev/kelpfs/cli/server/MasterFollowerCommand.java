@@ -82,14 +82,14 @@ public final class MasterFollowerCommand implements ServingCommand {
     }
 
     private static List<ServerAddress> masters(ScopedFlags flags) throws StartException {
-        String older = flags.text("masters");
-        String flag = older.isEmpty() || flags.isGiven("master") ? "master" : "masters";
+        String legacy = flags.text("masters");
+        String flag = legacy.isEmpty() || flags.isGiven("master") ? "master" : "masters";
         try {
             List<ServerAddress> masters = ServerAddress.parseList(flags.text(flag));
             if (masters.isEmpty()) throw new StartException("-" + flag + " is empty; expected the host:port of at least one master");
             return masters;
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flag + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flag + ": " + invalid.getMessage(), invalid);
         }
     }
 }

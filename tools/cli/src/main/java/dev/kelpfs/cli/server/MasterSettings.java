@@ -64,8 +64,8 @@ final class MasterSettings {
                                     collections(flags.text("encodeCollections")), flags.integer("encodeFullPercent", 0, 100),
                                     flags.duration("encodeQuietFor"))),
                     new PushGateway(flags.text("metrics.address"), flags.integer("metrics.intervalSeconds", 1, 86_400))));
-        } catch (IllegalArgumentException | ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (IllegalArgumentException | ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -92,8 +92,8 @@ final class MasterSettings {
                 if (peers.stream().noneMatch(peer::isSameServer)) peers.add(peer);
             }
             return List.copyOf(peers);
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flags.name("peers") + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flags.name("peers") + ": " + invalid.getMessage(), invalid);
         }
     }
 
@@ -104,25 +104,25 @@ final class MasterSettings {
     private ElectionTimeout election() throws StartException {
         ElectionTimeout election = ElectionTimeout.DEFAULT;
         if (flags.isGiven("electionTimeout")) {
-            election = accepted("electionTimeout", () -> ElectionTimeout.from(flags.duration("electionTimeout")));
+            election = validated("electionTimeout", () -> ElectionTimeout.from(flags.duration("electionTimeout")));
         }
         ElectionTimeout chosen = election;
-        return accepted("heartbeatInterval", () -> chosen.withHeartbeat(flags.duration("heartbeatInterval")));
+        return validated("heartbeatInterval", () -> chosen.withHeartbeat(flags.duration("heartbeatInterval")));
     }
 
-    private ElectionTimeout accepted(String flag, Supplier<ElectionTimeout> reading) throws StartException {
+    private ElectionTimeout validated(String flag, Supplier<ElectionTimeout> parser) throws StartException {
         try {
-            return reading.get();
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flags.name(flag) + ": " + wrong.getMessage(), wrong);
+            return parser.get();
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flags.name(flag) + ": " + invalid.getMessage(), invalid);
         }
     }
 
     private ReplicaPlacement replication() throws StartException {
         try {
             return ReplicaPlacement.parse(flags.text("defaultReplication"));
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flags.name("defaultReplication") + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flags.name("defaultReplication") + ": " + invalid.getMessage(), invalid);
         }
     }
 }

@@ -22,17 +22,17 @@ import java.util.Set;
  * weed mini.
  */
 public final class MiniCommand implements ServingCommand {
-    private static final int GRPC_DISTANCE = 10_000;
+    private static final int GRPC_PORT_OFFSET = 10_000;
     private static final int PORT_ATTEMPTS = 100;
-    private static final int SMALLEST_VOLUME_MEBIBYTES = 64;
-    private static final int LARGEST_VOLUME_MEBIBYTES = 1024;
+    private static final int MIN_VOLUME_MEBIBYTES = 64;
+    private static final int MAX_VOLUME_MEBIBYTES = 1024;
     private static final String VOLUME_SIZE = "master.volumeSizeLimitMB";
     private static final Map<String, String> DEFAULTS = Map.of(
             "filer", "true", "s3", "true", "webdav", "true", "admin", "true", "dir", ".",
             "master.peers", "none", "volume.port", "9340");
     private static final FlagTable FLAGS = FlagTable.of(flagList());
 
-    private final ServerCommand all = new ServerCommand();
+    private final ServerCommand server = new ServerCommand();
 
     private static List<Flag> flagList() {
         List<Flag> flags = new ArrayList<>();
@@ -46,9 +46,9 @@ public final class MiniCommand implements ServingCommand {
                 flags.add(text == null ? flag : flag.withDefault(text));
             }
         }
-        flags.add(Flag.text("tableBucket", "", "table bucket").refused("table buckets"));
+        flags.add(Flag.text("tableBucket", "", "table bucket").rejected("table buckets"));
         flags.add(Flag.toggle("admin.ui", true, "serve the console"));
-        flags.add(Flag.text("admin.master", "", "").refused("option to point this console at another cluster (see weed admin)"));
+        flags.add(Flag.text("admin.master", "", "").rejected("option to point this console at another cluster (see weed admin)"));
         return flags;
     }
 
@@ -89,38 +89,38 @@ public final class MiniCommand implements ServingCommand {
 
     @Override
     public List<String> files() {
-        return all.files();
+        return server.files();
     }
 
     @Override
     public Set<String> roles(FlagValues flags) throws StartException {
-        return all.roles(flags);
+        return server.roles(flags);
     }
 
     @Override
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
-        FlagValues flags = invocation.flags().withDefaults(chosen(invocation.flags(), invocation.context()));
-        return all.components(new Invocation(invocation.global(), flags, invocation.arguments(), invocation.context()), configuration);
+        FlagValues flags = invocation.flags().withDefaults(machineDefaults(invocation.flags(), invocation.context()));
+        return server.components(new Invocation(invocation.global(), flags, invocation.arguments(), invocation.context()), configuration);
     }
 
     /** Returns the defaults that depend on this machine. */
-    private static Map<String, String> chosen(FlagValues flags, ProcessContext context) throws StartException {
-        Map<String, String> chosen = new HashMap<>();
-        if (!flags.isGiven("dir") && isProgramDirectory(context.disk().get())) chosen.put("dir", "data");
-        if (!flags.isGiven("ip") && flags.text("master.ip").isEmpty()) chosen.put("ip", host(flags.text("ip.bind")));
-        if (!flags.isOn("admin.ui")) chosen.put("admin", "false");
+    private static Map<String, String> machineDefaults(FlagValues flags, ProcessContext context) throws StartException {
+        Map<String, String> machineDefaults = new HashMap<>();
+        if (!flags.isGiven("dir") && isInstallDirectory(context.disk().get())) machineDefaults.put("dir", "data");
+        if (!flags.isGiven("ip") && flags.text("master.ip").isEmpty()) machineDefaults.put("ip", host(flags.text("ip.bind")));
+        if (!flags.isOn("admin.ui")) machineDefaults.put("admin", "false");
         for (String port : List.of("master.port", "volume.port", "filer.port", "s3.port", "webdav.port", "admin.port")) {
-            if (!flags.isGiven(port)) chosen.put(port, Integer.toString(freePort(port, (int) flags.integer(port))));
+            if (!flags.isGiven(port)) machineDefaults.put(port, Integer.toString(freePort(port, (int) flags.integer(port))));
         }
-        if (flags.unsigned(VOLUME_SIZE) == 0) chosen.put(VOLUME_SIZE, Integer.toString(volumeMebibytes(flags, context)));
-        return chosen;
+        if (flags.unsigned(VOLUME_SIZE) == 0) machineDefaults.put(VOLUME_SIZE, Integer.toString(volumeMebibytes(flags, context)));
+        return machineDefaults;
     }
 
     /**
      * Returns whether the working directory is Kelp's own checkout or unpacked archive, where data should not be mixed
      * with its files. Data left there by an earlier run stays in use.
      */
-    private static boolean isProgramDirectory(Disk disk) {
+    private static boolean isInstallDirectory(Disk disk) {
         return disk.exists(Path.of("weed")) && (disk.exists(Path.of("pom.xml")) || disk.exists(Path.of("lib", "kelp.jar")))
                 && !disk.exists(Path.of("vol_dir.uuid"));
     }
@@ -135,20 +135,20 @@ public final class MiniCommand implements ServingCommand {
     private static int volumeMebibytes(FlagValues flags, ProcessContext context) throws StartException {
         Path data = new DirectoryFlags(context).prepareAll("dir", flags.text("dir")).getFirst();
         try {
-            long wanted = (context.disk().get().space(data).totalBytes() >> 20) / 100;
-            int size = SMALLEST_VOLUME_MEBIBYTES;
-            while (size < wanted && size < LARGEST_VOLUME_MEBIBYTES) size *= 2;
+            long target = (context.disk().get().space(data).totalBytes() >> 20) / 100;
+            int size = MIN_VOLUME_MEBIBYTES;
+            while (size < target && size < MAX_VOLUME_MEBIBYTES) size *= 2;
             return size;
         } catch (IOException failed) {
             throw new StartException("failed to determine the disk size for " + data + ": " + failed.getMessage(), failed);
         }
     }
 
-    private static int freePort(String flag, int usual) throws StartException {
-        for (int port = usual; port < usual + PORT_ATTEMPTS; port++) {
-            if (isFree(port) && isFree(port + GRPC_DISTANCE)) return port;
+    private static int freePort(String flag, int defaultPort) throws StartException {
+        for (int port = defaultPort; port < defaultPort + PORT_ATTEMPTS; port++) {
+            if (isFree(port) && isFree(port + GRPC_PORT_OFFSET)) return port;
         }
-        throw new StartException("ports " + usual + " to " + (usual + PORT_ATTEMPTS - 1) + " are in use; choose another with -" + flag);
+        throw new StartException("ports " + defaultPort + " to " + (defaultPort + PORT_ATTEMPTS - 1) + " are in use; choose another with -" + flag);
     }
 
     private static boolean isFree(int port) {

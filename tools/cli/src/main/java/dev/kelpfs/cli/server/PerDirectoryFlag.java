@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class PerDirectoryFlag {
     private static final int MAX_PERCENT = 100;
     private static final Pattern SIZE = Pattern.compile("\\s*([0-9]+(?:\\.[0-9]+)?)\\s*([A-Za-z]*)\\s*");
-    private static final Map<String, Long> BYTES_OF_UNIT = Map.ofEntries(
+    private static final Map<String, Long> BYTES_PER_UNIT = Map.ofEntries(
             Map.entry("", 1L), Map.entry("b", 1L),
             Map.entry("k", 1_000L), Map.entry("kb", 1_000L), Map.entry("kib", 1L << 10), Map.entry("ki", 1L << 10),
             Map.entry("m", 1_000_000L), Map.entry("mb", 1_000_000L), Map.entry("mib", 1L << 20), Map.entry("mi", 1L << 20),
@@ -56,7 +56,7 @@ final class PerDirectoryFlag {
      */
     static MinFree minFree(String flag, String text) throws StartException {
         Matcher size = SIZE.matcher(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
-        Long unit = size.matches() ? BYTES_OF_UNIT.get(size.group(2).toLowerCase(Locale.ROOT)) : null;
+        Long unit = size.matches() ? BYTES_PER_UNIT.get(size.group(2).toLowerCase(Locale.ROOT)) : null;
         if (unit == null) {
             throw new StartException("-" + flag + " must be a percentage up to 100 or a size such as 10GiB, got \"" + text + "\"");
         }

@@ -14,10 +14,10 @@ final class ProcessFlags {
             Flag.text("whiteList", "", "addresses and networks that are allowed to write, such as 10.0.0.0/8,127.0.0.1;" + " empty allows all"),
             Flag.integer("metricsPort", 0, "port for the Prometheus /metrics endpoint; 0 disables it"),
             Flag.text("metricsIp", "", "listen address for the metrics port; defaults to -ip.bind, then -ip"),
-            Flag.toggle("debug", false, "enable the profiling port").later(PROFILING),
-            Flag.integer("debug.port", 6060, "profiling port").later(PROFILING),
-            Flag.text("cpuprofile", "", "CPU profile output file").later(PROFILING),
-            Flag.text("memprofile", "", "memory profile output file").later(PROFILING));
+            Flag.toggle("debug", false, "enable the profiling port").ignored(PROFILING),
+            Flag.integer("debug.port", 6060, "profiling port").ignored(PROFILING),
+            Flag.text("cpuprofile", "", "CPU profile output file").ignored(PROFILING),
+            Flag.text("memprofile", "", "memory profile output file").ignored(PROFILING));
 
     private ProcessFlags() {}
 }

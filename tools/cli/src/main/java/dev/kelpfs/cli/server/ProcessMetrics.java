@@ -53,16 +53,16 @@ final class ProcessMetrics {
         try (Stream<String> lines = Files.lines(SELF.resolve("status"))) {
             lines.filter(line -> line.startsWith("VmRSS:")).findFirst()
                     .ifPresent(line -> out.call(Long.parseLong(line.replaceAll("\\D", "")) * (double) KIB));
-        } catch (IOException noSuchSystem) {
-            LOG.debug("memory metrics are not available on this system", noSuchSystem);
+        } catch (IOException unsupported) {
+            LOG.debug("memory metrics are not available on this system", unsupported);
         }
     }
 
     private static void openFiles(GaugeWithCallback.Callback out) {
         try (Stream<Path> files = Files.list(SELF.resolve("fd"))) {
             out.call((double) files.count());
-        } catch (IOException noSuchSystem) {
-            LOG.debug("open file metrics are not available on this system", noSuchSystem);
+        } catch (IOException unsupported) {
+            LOG.debug("open file metrics are not available on this system", unsupported);
         }
     }
 }

@@ -10,16 +10,16 @@ final class PublishedClasses extends ClassLoader {
     private static final List<String> PACKAGES =
             List.of("dev.kelpfs.filerstore.", "dev.kelpfs.core.", "org.slf4j.", "org.jspecify.");
 
-    private final ClassLoader program;
+    private final ClassLoader application;
 
-    PublishedClasses(ClassLoader program) {
+    PublishedClasses(ClassLoader application) {
         super("published", ClassLoader.getPlatformClassLoader());
-        this.program = program;
+        this.application = application;
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (PACKAGES.stream().anyMatch(name::startsWith)) return program.loadClass(name);
+        if (PACKAGES.stream().anyMatch(name::startsWith)) return application.loadClass(name);
         throw new ClassNotFoundException(name);
     }
 }

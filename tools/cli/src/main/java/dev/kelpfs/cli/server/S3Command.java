@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The {@code weed s3} command. Source: docs/protocol/command-line.md, weed s3. */
 public final class S3Command implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(Stream.of(
-                    S3Flags.SHARED.stream().filter(flag -> !flag.name().equals("ip.bind")).toList(), S3Flags.ALONE, ProcessFlags.ALL)
+                    S3Flags.SHARED.stream().filter(flag -> !flag.name().equals("ip.bind")).toList(), S3Flags.STANDALONE, ProcessFlags.ALL)
             .flatMap(List<Flag>::stream).toList());
 
     @Override

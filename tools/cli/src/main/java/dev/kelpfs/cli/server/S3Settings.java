@@ -48,7 +48,7 @@ final class S3Settings {
     private static final int MAX_MIB = 1 << 30;
     private static final int MAX_IDLE_SECONDS = 86_400;
     private static final int OCTAL = 8;
-    private static final Duration LEAST_DAY = Duration.ofSeconds(10);
+    private static final Duration MIN_LIFECYCLE_DAY = Duration.ofSeconds(10);
 
     private S3Settings() {}
 
@@ -70,8 +70,8 @@ final class S3Settings {
             KeySource source = S3Keys.encryption(configuration, context.files());
             if (source.service().isPresent() || path.isEmpty()) return source;
             return source.withService(KmsSection.read(context.files().read(LocalPath.of(path)).orElse("{}"), context.files()));
-        } catch (ConfigurationException | IOException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException | IOException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -91,8 +91,8 @@ final class S3Settings {
     static TrustedProxies proxies(ScopedFlags flags) throws StartException {
         try {
             return TrustedProxies.of(flags.text("trustedProxies"));
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flags.name("trustedProxies") + ": " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flags.name("trustedProxies") + ": " + invalid.getMessage());
         }
     }
 
@@ -103,13 +103,13 @@ final class S3Settings {
 
     private static Duration lifecycleDay(ScopedFlags flags) throws StartException {
         Duration day = flags.duration("lifecycleDay");
-        if (day.compareTo(LEAST_DAY) >= 0 && day.compareTo(LifecycleRun.DAY) <= 0) return day.truncatedTo(ChronoUnit.SECONDS);
+        if (day.compareTo(MIN_LIFECYCLE_DAY) >= 0 && day.compareTo(LifecycleRun.DAY) <= 0) return day.truncatedTo(ChronoUnit.SECONDS);
         throw new StartException("-" + flags.name("lifecycleDay") + " must be between 10s and 24h");
     }
 
     private static int fileMode(ScopedFlags flags) throws StartException {
         String mode = flags.text("defaultFileMode");
-        if (mode.isEmpty()) return FileModeTree.USUAL;
+        if (mode.isEmpty()) return FileModeTree.DEFAULT_MODE;
         if (mode.matches("0*[0-7]{1,3}")) return Integer.parseInt(mode, OCTAL);
         throw new StartException("-" + flags.name("defaultFileMode") + " must be an octal file mode such as 0644, got " + mode);
     }
@@ -120,12 +120,12 @@ final class S3Settings {
         URI parsed;
         try {
             parsed = new URI(url);
-        } catch (URISyntaxException wrong) {
-            throw new StartException(flag + ": " + wrong.getMessage(), wrong);
+        } catch (URISyntaxException invalid) {
+            throw new StartException(flag + ": " + invalid.getMessage(), invalid);
         }
         if (parsed.getHost() == null) throw new StartException(flag + " must be a URL such as https://s3.example.com, got " + url);
-        int usual = "https".equals(parsed.getScheme()) ? 443 : 80;
-        return parsed.getHost() + (parsed.getPort() < 0 || parsed.getPort() == usual ? "" : ":" + parsed.getPort());
+        int defaultPort = "https".equals(parsed.getScheme()) ? 443 : 80;
+        return parsed.getHost() + (parsed.getPort() < 0 || parsed.getPort() == defaultPort ? "" : ":" + parsed.getPort());
     }
 
     /** Splits a comma-separated list. */
@@ -140,8 +140,8 @@ final class S3Settings {
         try {
             String json = context.files().read(LocalPath.of(path)).orElseThrow(() -> new StartException(flag + ": no such file"));
             return Optional.of(AuditSettings.parse(json, context.environment().getOrDefault("ENVIRONMENT", "")));
-        } catch (IOException | IllegalArgumentException wrong) {
-            throw new StartException(flag + ": " + wrong.getMessage(), wrong);
+        } catch (IOException | IllegalArgumentException invalid) {
+            throw new StartException(flag + ": " + invalid.getMessage(), invalid);
         }
     }
 
@@ -178,8 +178,8 @@ final class S3Settings {
         }
         try {
             return Optional.of(new S3Config.Https(new TlsSettings(Configuration.of(files), context.files()), port));
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -191,8 +191,8 @@ final class S3Settings {
             String json = context.files().read(LocalPath.of(path))
                     .orElseThrow(() -> new StartException(flag + ": no such file"));
             return Identities.parse(json, name -> context.environment().getOrDefault(name, ""));
-        } catch (IOException | IllegalArgumentException wrong) {
-            throw new StartException(flag + ": " + wrong.getMessage(), wrong);
+        } catch (IOException | IllegalArgumentException invalid) {
+            throw new StartException(flag + ": " + invalid.getMessage(), invalid);
         }
     }
 
@@ -213,9 +213,9 @@ final class S3Settings {
 
     /** Prints a newly generated access key to the terminal, not to a persistent log. */
     private static Server started(S3Server gateway, S3Config config, PrintStream out) {
-        AtomicReference<String> news = new AtomicReference<>("S3 is ready. To use it, paste this:");
+        AtomicReference<String> nextHeading = new AtomicReference<>("S3 is ready. To use it, paste this:");
         gateway.announceFirstKey(key -> {
-            String heading = news.getAndSet(
+            String heading = nextHeading.getAndSet(
                     "Another gateway started at the same time, and its key takes precedence. Paste this" + " instead:");
             out.print(heading + "\n" + access(key, url(gateway.server(), config)));
             out.flush();

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record ScopedFlags(FlagValues values, String prefix) {
     private static final int MAX_PORT = 65_535;
-    private static final int GRPC_DISTANCE = 10_000;
+    private static final int GRPC_PORT_OFFSET = 10_000;
     private static final Pattern FLAG = Pattern.compile("(?<![\\w./-])-([a-zA-Z][\\w.]*\\w)");
 
     /**
@@ -87,10 +87,10 @@ record ScopedFlags(FlagValues values, String prefix) {
     int grpcPort(int httpPort) throws StartException {
         int port = optionalPort("port.grpc");
         if (port != 0) return port;
-        if (httpPort + GRPC_DISTANCE > MAX_PORT) {
-            throw new StartException("-" + name("port") + "=" + httpPort + " is too high for a gRPC port at +10000; choose a port of at most " + (MAX_PORT - GRPC_DISTANCE) + ", or set -" + name("port.grpc"));
+        if (httpPort + GRPC_PORT_OFFSET > MAX_PORT) {
+            throw new StartException("-" + name("port") + "=" + httpPort + " is too high for a gRPC port at +10000; choose a port of at most " + (MAX_PORT - GRPC_PORT_OFFSET) + ", or set -" + name("port.grpc"));
         }
-        return httpPort + GRPC_DISTANCE;
+        return httpPort + GRPC_PORT_OFFSET;
     }
 
     private long inRange(String flag, long value, int from, int to) throws StartException {

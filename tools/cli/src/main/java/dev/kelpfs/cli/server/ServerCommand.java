@@ -98,14 +98,14 @@ public final class ServerCommand implements ServingCommand {
         if (filer.isPresent()) components.add(FilerNotifications.of(filer.get(), configuration));
         AtomicReference<Optional<URI>> gateway = new AtomicReference<>(Optional.empty());
         settings.s3().map(config -> S3Settings.component(config, invocation.context().out())
-                .startedInto(started -> gateway.set(Optional.of(URI.create(S3Settings.url(started, config)))))).ifPresent(components::add);
+                .onStarted(started -> gateway.set(Optional.of(URI.create(S3Settings.url(started, config)))))).ifPresent(components::add);
         settings.webDav().map(WebDavSettings::component).ifPresent(components::add);
         settings.sftp().map(SftpSettings::component).ifPresent(components::add);
         AtomicReference<String> link = new AtomicReference<>("");
         settings.console(gateway::get).map(config -> AdminSettings.component(config, link::set)).ifPresent(components::add);
         FlagValues flags = invocation.flags();
         boolean isS3Secure = !flags.text("s3.cert.file").isEmpty() && flags.integer("s3.port.https") == 0;
-        return StartMessage.after(components, isS3Secure, settings.place(), link::get, invocation.context().out());
+        return StartMessage.after(components, isS3Secure, settings.storageLocation(), link::get, invocation.context().out());
     }
 
     static List<Flag> flagList() {

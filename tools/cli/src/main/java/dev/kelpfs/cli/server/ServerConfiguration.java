@@ -34,16 +34,16 @@ final class ServerConfiguration {
 
     private final ConfigurationLoader loader;
     private final List<String> files;
-    private final Configuration atStart;
+    private final Configuration initial;
     private final TlsSettings tls;
     private final Map<String, ServerTls> tlsByRole = new HashMap<>();
     private final Duration refreshInterval;
 
     private ServerConfiguration(
-            ConfigurationLoader loader, List<String> files, Configuration atStart, TlsSettings tls, Duration refreshInterval) {
+            ConfigurationLoader loader, List<String> files, Configuration initial, TlsSettings tls, Duration refreshInterval) {
         this.loader = loader;
         this.files = files;
-        this.atStart = atStart;
+        this.initial = initial;
         this.tls = tls;
         this.refreshInterval = refreshInterval;
     }
@@ -61,18 +61,18 @@ final class ServerConfiguration {
         List<String> names = new ArrayList<>(List.of("security"));
         names.addAll(files);
         try {
-            Configuration configuration = loader.loadIntact(names, Configuration.of(environment));
+            Configuration configuration = loader.loadStrict(names, Configuration.of(environment));
             StartupChecks.log(invocation, configuration, roles);
             ServerConfiguration read = new ServerConfiguration(
                     loader, names, configuration, new TlsSettings(configuration, invocation.context().files()),
                     refreshInterval(environment.getOrDefault(REFRESH_INTERVAL, "")));
             for (String role : roles) {
                 read.tlsByRole.put(role, read.tlsOf(role));
-                if (CALLED_BY_OTHERS.contains(role)) warnOfMixedHttp(role, read.tls(role));
+                if (CALLED_BY_OTHERS.contains(role)) warnAboutMixedHttp(role, read.tls(role));
             }
             return read;
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -81,8 +81,8 @@ final class ServerConfiguration {
         try {
             Duration interval = DurationText.parse(text);
             if (interval.isPositive()) return interval;
-        } catch (IllegalArgumentException unreadable) {
-            throw new ConfigurationException(REFRESH_INTERVAL + ": " + unreadable.getMessage(), unreadable);
+        } catch (IllegalArgumentException malformed) {
+            throw new ConfigurationException(REFRESH_INTERVAL + ": " + malformed.getMessage(), malformed);
         }
         throw new ConfigurationException(REFRESH_INTERVAL + " must be positive, got " + text);
     }
@@ -91,7 +91,7 @@ final class ServerConfiguration {
      * Warns if TLS is enabled for only one direction of HTTP. Servers use a single scheme for all requests to each
      * other and for the URLs that they give to clients.
      */
-    private static void warnOfMixedHttp(String role, ServerTls tls) {
+    private static void warnAboutMixedHttp(String role, ServerTls tls) {
         if (tls.http().isPresent() && tls.outgoing().tls().isEmpty()) {
             LOG.warn("https.{}.cert is set but https.client.enabled is not: this server accepts only HTTPS but" + " sends plain HTTP, which peers with the same configuration will reject", role);
         } else if (tls.http().isEmpty() && tls.outgoing().tls().isPresent()) {
@@ -107,8 +107,8 @@ final class ServerConfiguration {
     static SecuritySettings security(Configuration configuration, String whiteList) throws StartException {
         try {
             return SecuritySettings.of(configuration, whiteList);
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -117,11 +117,11 @@ final class ServerConfiguration {
      *
      * @param whiteList the white list from the command line
      */
-    void logWhatIsOpen(String whiteList) throws StartException {
+    void logUnprotectedPorts(String whiteList) throws StartException {
         List<String> plain = tlsByRole.keySet().stream()
                 .filter(role -> !WITHOUT_GRPC.contains(role) && tls(role).grpc().isEmpty()).sorted().toList();
         if (plain.isEmpty()) return;
-        SecuritySettings security = security(atStart, whiteList);
+        SecuritySettings security = security(initial, whiteList);
         boolean isProtected = !security.clusterKey().isEmpty() || !security.whiteList().isEmpty();
         if (isProtected && security.trustsNetwork()) {
             LOG.warn("grpc.trustNetwork is set: any client that can reach the gRPC ports ({}) can read, modify and" + " delete all files and obtain write tokens without authentication;" + " only volume administration checks the white list. Restrict network access to these ports", String.join(", ", plain));
@@ -130,8 +130,8 @@ final class ServerConfiguration {
         }
     }
 
-    Configuration atStart() {
-        return atStart;
+    Configuration initial() {
+        return initial;
     }
 
     private ServerTls tlsOf(String role) throws ConfigurationException {
@@ -158,7 +158,7 @@ final class ServerConfiguration {
      *
      * @throws ConfigurationException if they cannot replace the current configuration
      */
-    Configuration readAgain() throws ConfigurationException {
-        return loader.loadIntact(files, atStart);
+    Configuration reload() throws ConfigurationException {
+        return loader.loadStrict(files, initial);
     }
 }

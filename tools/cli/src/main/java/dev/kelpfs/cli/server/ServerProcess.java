@@ -40,7 +40,7 @@ final class ServerProcess implements AutoCloseable {
 
     private static final int RPC_LOOPS = 2;
     /** Delay before checking again whether a database has been released. */
-    private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final ProcessContext context;
     private final ServingCommand command;
@@ -49,7 +49,7 @@ final class ServerProcess implements AutoCloseable {
     private final ProcessFlags flags;
     private final ConfigurationReloader reload;
     /** True if this process can receive SIGHUP. */
-    private final boolean reloads;
+    private final boolean receivesHup;
     private final Cluster cluster = new Cluster();
     private final Deque<AutoCloseable> companions = new ArrayDeque<>();
     private final AtomicBoolean failed = new AtomicBoolean();
@@ -75,7 +75,7 @@ final class ServerProcess implements AutoCloseable {
         this.configuration = configuration;
         this.whiteList = whiteList;
         this.reload = new ConfigurationReloader(configuration, whiteList, context.ticker());
-        this.reloads = context.signals().take(reload::run);
+        this.receivesHup = context.signals().install(reload::run);
         this.runtimes = new FutureTask<>(() -> runtimes(context));
         Thread.ofPlatform().name("kelp-start").start(runtimes);
     }
@@ -86,10 +86,10 @@ final class ServerProcess implements AutoCloseable {
                 ServerConfiguration.read(invocation, command.files(), command.roles(invocation.flags()));
         try (ServerProcess process = new ServerProcess(
                 invocation.context(), command, configuration, command.whiteList(invocation.flags()),
-                ToldFlags.of(command.name(), invocation))) {
+                ReportedFlags.of(command.name(), invocation))) {
             // Validate all settings before starting any server, so that a bad flag for the second does not leave files
             // behind from the first.
-            for (Component component : command.components(invocation, configuration.atStart())) {
+            for (Component component : command.components(invocation, configuration.initial())) {
                 if (!process.start(component)) break;
             }
             return process.awaitStop();
@@ -106,11 +106,11 @@ final class ServerProcess implements AutoCloseable {
         ExecutorService handlers =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-rpc-handler-", 0).factory());
         int httpLoops = Math.clamp(cores(), 1, MAX_HTTP_LOOPS);
-        Runtimes made = new Runtimes(
+        Runtimes created = new Runtimes(
                 HttpRuntime.start(httpLoops, context.clock(), context.ticker()),
                 RpcRuntime.start(Math.min(RPC_LOOPS, cores()), handlers), new PrometheusRegistry());
-        ProcessMetrics.register(made.metrics(), made.http());
-        return made;
+        ProcessMetrics.register(created.metrics(), created.http());
+        return created;
     }
 
     private Runtimes awaitRuntimes() {
@@ -138,12 +138,12 @@ final class ServerProcess implements AutoCloseable {
         try {
             Optional<Server> server = startWhenFree(component, environment);
             if (server.isEmpty()) return false;
-            reload.add(server.get()::guardBy, server.get()::reload);
+            reload.add(server.get()::updateSecurity, server.get()::reload);
             for (Component.Companion companion : component.companions()) companions.push(companion.start(server.get(), environment));
             return true;
-        } catch (IOException | IllegalArgumentException cannot) {
-            String reason = ScopedFlags.rename(String.valueOf(cannot.getMessage()), component.role(), command.flags());
-            throw new StartException("failed to start the " + component.kind() + ": " + reason, cannot);
+        } catch (IOException | IllegalArgumentException failure) {
+            String reason = ScopedFlags.rename(String.valueOf(failure.getMessage()), component.role(), command.flags());
+            throw new StartException("failed to start the " + component.kind() + ": " + reason, failure);
         }
     }
 
@@ -152,20 +152,20 @@ final class ServerProcess implements AutoCloseable {
         while (true) {
             try {
                 return Optional.of(cluster.add(component.factory(), () -> environment).server());
-            } catch (IOException cannot) {
+            } catch (IOException failure) {
                 // While on standby, tolerate temporary database outages too.
-                if (problem.isEmpty() && !(cannot instanceof DatabaseInUseException)) throw cannot;
-                String reason = String.valueOf(cannot.getMessage());
+                if (problem.isEmpty() && !(failure instanceof DatabaseInUseException)) throw failure;
+                String reason = String.valueOf(failure.getMessage());
                 if (!reason.equals(problem)) LOG.warn("this {} is on standby and will start serving when possible: {}", component.kind(), reason);
                 problem = reason;
-                if (isToldToStop()) return Optional.empty();
+                if (isStopRequested()) return Optional.empty();
             }
         }
     }
 
-    private boolean isToldToStop() {
+    private boolean isStopRequested() {
         try {
-            return context.signals().awaitStop(TRY_AGAIN);
+            return context.signals().awaitStop(RETRY_INTERVAL);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return true;
@@ -177,8 +177,8 @@ final class ServerProcess implements AutoCloseable {
      */
     private void announce() throws StartException {
         LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
-        configuration.logWhatIsOpen(whiteList);
-        if (!reloads) {
+        configuration.logUnprotectedPorts(whiteList);
+        if (!receivesHup) {
             LOG.warn("SIGHUP is ignored because this server was started with nohup: changes to the white list," + " keys, certificates and new volumes require a restart. Start it with setsid or as a service" + " to reload on SIGHUP");
         }
     }

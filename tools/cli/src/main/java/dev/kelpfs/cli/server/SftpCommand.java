@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The {@code weed sftp} command. Source: docs/protocol/command-line.md, weed sftp. */
 public final class SftpCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(SftpFlags.SHARED, SftpFlags.ALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
+            Stream.of(SftpFlags.SHARED, SftpFlags.STANDALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
 
     @Override
     public String name() {

@@ -17,12 +17,12 @@ final class SftpFlags {
             Flag.duration("loginGraceTime", "2m", "time allowed for login").notSecret(),
             Flag.duration("clientAliveInterval", "5s", "keepalive interval for idle clients; 0 disables keepalives"),
             Flag.integer("clientAliveCountMax", 3, "missed keepalives before a client is disconnected")
-                    .later("keepalive count; the operating system detects broken connections"),
-            Flag.text("localSocket", "", "Unix socket for SSH").later("Unix sockets for SSH"));
+                    .ignored("keepalive count; the operating system detects broken connections"),
+            Flag.text("localSocket", "", "Unix socket for SSH").ignored("Unix sockets for SSH"));
 
     /** Flags specific to {@code weed sftp}, in addition to the common server flags. */
-    static final List<Flag> ALONE = List.of(
-            GatewayFilers.FLAG, Flag.text("dataCenter", "", "data center of this server").later("preferred data center"));
+    static final List<Flag> STANDALONE = List.of(
+            GatewayFilers.FLAG, Flag.text("dataCenter", "", "data center of this server").ignored("preferred data center"));
 
     private SftpFlags() {}
 }

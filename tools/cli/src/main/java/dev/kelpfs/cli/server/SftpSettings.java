@@ -22,7 +22,7 @@ final class SftpSettings {
     static final String ROLE = "sftp";
     private static final String KIND = "SFTP server";
     private static final Set<String> METHODS = Set.of("password", "publickey");
-    private static final int MOST_ATTEMPTS = 100;
+    private static final int MAX_AUTH_ATTEMPTS = 100;
 
     private SftpSettings() {}
 
@@ -45,7 +45,7 @@ final class SftpSettings {
                 server, identities, () -> UsersFile.parse(users.isEmpty() ? "[]" : text(context, LocalPath.of(users))),
                 hostKeys(flags, context), authorities(flags, context),
                 new SftpConfig.Logins(
-                        methods(flags), flags.integer("maxAuthTries", 1, MOST_ATTEMPTS), flags.text("bannerMessage"),
+                        methods(flags), flags.integer("maxAuthTries", 1, MAX_AUTH_ATTEMPTS), flags.text("bannerMessage"),
                         flags.duration("loginGraceTime"), flags.duration("clientAliveInterval")));
     }
 

@@ -37,9 +37,9 @@ final class StandbyFiler implements ServerFactory {
         try {
             // Release the forwarded ports just before the filer binds them.
             return ServerFactory.filer(config, this::close).start(context);
-        } catch (DatabaseInUseException used) {
-            if (used.owner().isPresent()) forwardTo(used.owner().get());
-            throw used;
+        } catch (DatabaseInUseException inUse) {
+            if (inUse.owner().isPresent()) forwardTo(inUse.owner().get());
+            throw inUse;
         }
     }
 
@@ -48,7 +48,7 @@ final class StandbyFiler implements ServerFactory {
         boolean isSelf = owner.host().equals(config.server().ip()) && owner.httpPort() == listeners.httpPort();
         if (isSelf || listeners.httpPort() == 0 || listeners.grpcPort() == 0) return;
         if (ports.isPresent()) {
-            ports.get().to(owner);
+            ports.get().setTarget(owner);
         } else {
             ports = Optional.of(ForwardedPorts.open(config.server(), owner));
             LOG.info("forwarding requests to filer {} while on standby", owner);

@@ -11,15 +11,15 @@ import java.util.function.Supplier;
 /** Prints the server addresses and the data location once a process's last server has started. Not thread-safe. */
 final class StartMessage {
     /** Display labels by server kind, in output order. */
-    private static final Map<String, String> NAMES = names();
+    private static final Map<String, String> LABELS = labels();
 
     private final Map<String, String> addresses = new LinkedHashMap<>();
-    private final String place;
+    private final String dataLocation;
     private final Supplier<String> link;
     private final PrintStream out;
 
-    private StartMessage(String place, Supplier<String> link, PrintStream out) {
-        this.place = place;
+    private StartMessage(String dataLocation, Supplier<String> link, PrintStream out) {
+        this.dataLocation = dataLocation;
         this.link = link;
         this.out = out;
     }
@@ -31,8 +31,8 @@ final class StartMessage {
      * @param dataLocation where data is stored; empty if there is none
      * @param link the one-time console login link; empty if there is none
      */
-    static List<Component> after(List<Component> components, boolean isS3Secure, String place, Supplier<String> link, PrintStream out) {
-        StartMessage message = new StartMessage(place, link, out);
+    static List<Component> after(List<Component> components, boolean isS3Secure, String dataLocation, Supplier<String> link, PrintStream out) {
+        StartMessage message = new StartMessage(dataLocation, link, out);
         List<Component> announced = new ArrayList<>();
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
@@ -51,23 +51,23 @@ final class StartMessage {
         addresses.put(kind, kind.equals("SFTP server") ? address.replaceFirst("https?", "sftp") : address);
         if (!isLast) return;
         out.println("ready");
-        NAMES.forEach((each, name) -> {
+        LABELS.forEach((each, name) -> {
             if (addresses.containsKey(each)) out.printf("  %-15s%s%n", name, addresses.get(each));
         });
-        if (!place.isEmpty()) out.printf("  %-15s%s%n", "data", place);
+        if (!dataLocation.isEmpty()) out.printf("  %-15s%s%n", "data", dataLocation);
         if (!link.get().isEmpty()) out.println("To open the console, use this link within ten minutes:\n  " + link.get());
         out.flush();
     }
 
-    private static Map<String, String> names() {
-        Map<String, String> names = new LinkedHashMap<>();
-        names.put("S3 gateway", "S3");
-        names.put("filer", "files");
-        names.put(AdminSettings.KIND, "console");
-        names.put("WebDAV server", "WebDAV");
-        names.put("SFTP server", "SFTP");
-        names.put("master", "master");
-        names.put("volume server", "volume server");
-        return names;
+    private static Map<String, String> labels() {
+        Map<String, String> labels = new LinkedHashMap<>();
+        labels.put("S3 gateway", "S3");
+        labels.put("filer", "files");
+        labels.put(AdminSettings.KIND, "console");
+        labels.put("WebDAV server", "WebDAV");
+        labels.put("SFTP server", "SFTP");
+        labels.put("master", "master");
+        labels.put("volume server", "volume server");
+        return labels;
     }
 }

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.cli.configuration.SharedPlaces;
+import dev.kelpfs.cli.configuration.WorldWritablePaths;
 import dev.kelpfs.core.DriverLibraries;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -57,9 +57,9 @@ final class StoreLibraries {
     private static ClassLoader loader(Path directory) throws ConfigurationException {
         List<URL> jars = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar")) {
-            SharedPlaces.refuse(directory, RISK);
+            WorldWritablePaths.reject(directory, RISK);
             for (Path file : files) {
-                SharedPlaces.refuse(file, RISK);
+                WorldWritablePaths.reject(file, RISK);
                 jars.add(file.toUri().toURL());
             }
         } catch (IOException failed) {

@@ -24,8 +24,8 @@ public final class VolumeCommand implements ServingCommand {
     private static final int MAX_IDLE_SECONDS = 1 << 24;
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.of(
-                    VolumeFlags.SHARED, VolumeFlags.ALONE,
-                    List.of(VolumeFlags.UNTRUSTED_ENDPOINTS.later("remote storage access from volume servers; filers read remote storage directly")), ProcessFlags.ALL)
+                    VolumeFlags.SHARED, VolumeFlags.STANDALONE,
+                    List.of(VolumeFlags.UNTRUSTED_ENDPOINTS.ignored("remote storage access from volume servers; filers read remote storage directly")), ProcessFlags.ALL)
             .flatMap(List<Flag>::stream)
             .toList());
 
@@ -99,12 +99,12 @@ public final class VolumeCommand implements ServingCommand {
     }
 
     private static List<ServerAddress> masters(ScopedFlags flags) throws StartException {
-        String older = flags.text("mserver");
-        String flag = older.isEmpty() || flags.isGiven("master") ? "master" : "mserver";
+        String legacy = flags.text("mserver");
+        String flag = legacy.isEmpty() || flags.isGiven("master") ? "master" : "mserver";
         try {
             return ServerAddress.parseList(flags.text(flag));
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flag + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flag + ": " + invalid.getMessage(), invalid);
         }
     }
 

@@ -20,7 +20,7 @@ final class VolumeFlags {
             Flag.text("dir.idx", "", "separate directory for index files"),
             Flag.text("index", "memory", "index type: memory, leveldb, leveldbMedium, leveldbLarge"),
             Flag.integer("index.leveldbTimeout", 0, "idle hours before an index is unloaded; 0 means never")
-                    .later("index unloading; indexes stay in memory"),
+                    .ignored("index unloading; indexes stay in memory"),
             Flag.text("readMode", "proxy", "how to handle reads of non-local volumes: local, proxy or redirect"),
             Flag.integer("fileSizeLimitMB", 256, "maximum upload size; larger uploads are rejected"),
             Flag.integer("concurrentUploadLimitMB", 0, "limit on in-flight upload bytes; further uploads wait; 0 means unlimited"),
@@ -36,21 +36,21 @@ final class VolumeFlags {
             Flag.toggle("warmUp", true, "warm up with small internal requests after startup, so that the first client requests are fast"),
             Flag.integer("preStopSeconds", 8, "seconds to keep serving after deregistering from the master; also bounds the shutdown wait"),
             Flag.toggle("images.fix.orientation", false, "rotate uploaded JPEGs according to their EXIF orientation"),
-            Flag.toggle("pprof", false, "enable HTTP profiling").later("HTTP profiling; use jcmd and Flight Recorder"));
+            Flag.toggle("pprof", false, "enable HTTP profiling").ignored("HTTP profiling; use jcmd and Flight Recorder"));
 
     /** Has the prefix {@code volume.} in both commands. */
     static final Flag UNTRUSTED_ENDPOINTS = Flag.toggle(
                     "volume.allowUntrustedRemoteEndpoints", false, "allow remote storage endpoints on any network");
 
     /** Flags specific to {@code weed volume}, in addition to the common server flags. */
-    static final List<Flag> ALONE = List.of(
+    static final List<Flag> STANDALONE = List.of(
             Flag.text("master", "localhost:9333", "master addresses, e.g. a:9333,b:9333"),
             Flag.text("mserver", "", "legacy alias for -master"),
             Flag.text("dir", "", "data directories, e.g. /a,/b; defaults to the system temp directory"),
             Flag.text("dataCenter", "", "data center of this server"),
             Flag.text("rack", "", "rack of this server"),
             Flag.integer("idleTimeout", 30, "idle connection timeout, in seconds"),
-            Flag.integer("pulseSeconds", 5, "accepted for compatibility").later("heartbeat interval other than 5 seconds"));
+            Flag.integer("pulseSeconds", 5, "accepted for compatibility").ignored("heartbeat interval other than 5 seconds"));
 
     private VolumeFlags() {}
 }

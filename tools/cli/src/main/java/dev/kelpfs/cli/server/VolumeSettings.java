@@ -66,8 +66,8 @@ final class VolumeSettings {
                     flags.isOn("images.fix.orientation"),
                     flags.isOn("fsync"),
                     flags.isOn("warmUp")));
-        } catch (IllegalArgumentException | ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (IllegalArgumentException | ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
@@ -105,7 +105,7 @@ final class VolumeSettings {
                 flags.duration("inflightDownloadDataTimeout"),
                 idle,
                 Limits.DEFAULT.bodyMemoryBytes(),
-                Limits.DEFAULT.pictureMemoryBytes(),
+                Limits.DEFAULT.imageMemoryBytes(),
                 Limits.DEFAULT.manifestMemoryBytes(),
                 flags.integer("compactionMBps", 0, MAX_MIB) * MIB,
                 flags.integer("maintenanceMBps", 0, MAX_MIB) * MIB,
@@ -117,8 +117,8 @@ final class VolumeSettings {
         List<String> max = perDirectory.values(flags.name("max"), flags.text("max"));
         List<String> disk = perDirectory.values(flags.name("disk"), flags.text("disk"));
         List<String> tags = perDirectory.values(flags.name("tags"), flags.text("tags"));
-        boolean older = flags.text("minFreeSpace").isEmpty();
-        String minFreeFlag = older ? "minFreeSpacePercent" : "minFreeSpace";
+        boolean legacy = flags.text("minFreeSpace").isEmpty();
+        String minFreeFlag = legacy ? "minFreeSpacePercent" : "minFreeSpace";
         List<String> minFree = perDirectory.values(flags.name(minFreeFlag), flags.text(minFreeFlag));
         List<DataDirectorySettings> directories = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The {@code weed webdav} command. Source: docs/protocol/command-line.md, weed webdav. */
 public final class WebDavCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(WebDavFlags.SHARED, WebDavFlags.ALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
+            Stream.of(WebDavFlags.SHARED, WebDavFlags.STANDALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
 
     @Override
     public String name() {

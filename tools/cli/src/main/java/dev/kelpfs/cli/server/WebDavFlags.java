@@ -16,12 +16,12 @@ final class WebDavFlags {
             Flag.text("collection", "", "collection for new files; defaults to the path's storage rule"),
             Flag.text("replication", "", "replication for new files, e.g. 001; defaults to the path's storage rule"),
             Flag.text("disk", "", "disk type for new files, e.g. ssd; defaults to the path's storage rule"),
-            Flag.text("cacheDir", "", "cache directory").later("disk cache for WebDAV"),
-            Flag.integer("cacheCapacityMB", 0, "cache size").later("disk cache for WebDAV"),
+            Flag.text("cacheDir", "", "cache directory").ignored("disk cache for WebDAV"),
+            Flag.integer("cacheCapacityMB", 0, "cache size").ignored("disk cache for WebDAV"),
             Flag.integer("maxMB", 4, "split larger files into chunks of this size; if not set, the filer's chunk size is used"));
 
     /** Flags specific to {@code weed webdav}, in addition to the common server flags. */
-    static final List<Flag> ALONE = List.of(GatewayFilers.FLAG);
+    static final List<Flag> STANDALONE = List.of(GatewayFilers.FLAG);
 
     private WebDavFlags() {}
 }

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.chunks.WriteTerms;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.ReplicaPlacement;
@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Builds the WebDAV server settings. Source: docs/webdav.md, Authentication. */
 final class WebDavSettings {
     static final String ROLE = "webdav";
-    private static final int MOST_MEBIBYTES = 1024;
+    private static final int MAX_MEBIBYTES = 1024;
     private static final String KIND = "WebDAV server";
 
     private WebDavSettings() {}
@@ -42,9 +42,9 @@ final class WebDavSettings {
     static WebDavConfig config(
             ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities) throws StartException {
         requireReplication(flags);
-        int chunkMebibytes = flags.integer("maxMB", 1, MOST_MEBIBYTES);
-        WriteTerms.Place place =
-                new WriteTerms.Place(flags.text("collection"), flags.text("replication"), flags.text("disk"), "", "", "");
+        int chunkMebibytes = flags.integer("maxMB", 1, MAX_MEBIBYTES);
+        WriteSpec.Place place =
+                new WriteSpec.Place(flags.text("collection"), flags.text("replication"), flags.text("disk"), "", "", "");
         return new WebDavConfig(
                 server, identities, root(flags), https(flags, context), flags.isOn("plainLogin"),
                 new WebDavConfig.Storage(place, flags.isGiven("maxMB") ? chunkMebibytes << 20 : 0), S3Settings.proxies(flags));
@@ -54,16 +54,16 @@ final class WebDavSettings {
         if (flags.text("replication").isEmpty()) return;
         try {
             ReplicaPlacement.parse(flags.text("replication"));
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-" + flags.name("replication") + ": " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-" + flags.name("replication") + ": " + invalid.getMessage(), invalid);
         }
     }
 
     private static EntryPath root(ScopedFlags flags) throws StartException {
         try {
             return EntryPath.parse(flags.text("filer.path"));
-        } catch (EntryPathException wrong) {
-            throw new StartException("-" + flags.name("filer.path") + ": " + wrong.getMessage(), wrong);
+        } catch (EntryPathException invalid) {
+            throw new StartException("-" + flags.name("filer.path") + ": " + invalid.getMessage(), invalid);
         }
     }
 
@@ -73,8 +73,8 @@ final class WebDavSettings {
             return Optional.of(new TlsSettings(Configuration.of(Map.of(
                     Configuration.variable("https.webdav.cert"), flags.text("cert.file"),
                     Configuration.variable("https.webdav.key"), flags.text("key.file"))), context.files()));
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 

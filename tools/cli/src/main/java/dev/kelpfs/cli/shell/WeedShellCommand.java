@@ -90,8 +90,8 @@ public final class WeedShellCommand implements Command {
         ClientTls tls;
         try {
             tls = ClusterAccess.tls(invocation, warning -> context.err().println("weed shell: " + warning));
-        } catch (ConfigurationException wrong) {
-            throw new StartException(String.valueOf(wrong.getMessage()), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
         boolean interactive = context.terminals().isTerminal(Standard.IN) && context.terminals().isTerminal(Standard.OUT);
         ShellOptions options = new ShellOptions(masters, filer(invocation, configuration), invocation.flags().text("filerGroup"),
@@ -124,8 +124,8 @@ public final class WeedShellCommand implements Command {
             return masters;
         } catch (ConfigurationException incomplete) {
             throw new StartException(String.valueOf(incomplete.getMessage()), incomplete);
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-master: " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-master: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -141,8 +141,8 @@ public final class WeedShellCommand implements Command {
                 : Optional.of(given).filter(filer -> !filer.isEmpty());
         try {
             return text.map(ServerAddress::parse);
-        } catch (IllegalArgumentException wrong) {
-            throw new StartException("-filer: " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw new StartException("-filer: " + invalid.getMessage(), invalid);
         }
     }
 

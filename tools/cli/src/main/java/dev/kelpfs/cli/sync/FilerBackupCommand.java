@@ -8,7 +8,7 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filerclient.FilerClient;
@@ -43,10 +43,10 @@ public final class FilerBackupCommand implements Command {
             Flag.toggle("doDeleteFiles", false, "also apply deletions to the backup"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"),
             Flag.toggle("initialSnapshot", false, "start over in an empty directory, even if the filer has a backup recorded for it"),
-            Flag.integer("retentionDays", 0, "remove dated directories older than this many days").refused("cleanup of old dated directories"),
+            Flag.integer("retentionDays", 0, "remove dated directories older than this many days").rejected("cleanup of old dated directories"),
             Flag.toggle("disableErrorRetry", false, "no effect; failures are always logged and retried without blocking other files"),
             Flag.toggle("ignore404Error", true, "no effect; see -disableErrorRetry"),
-            Flag.toggle("debug", false, "print changes").later("change printing; see filer.meta.tail"));
+            Flag.toggle("debug", false, "print changes").ignored("change printing; see filer.meta.tail"));
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
@@ -91,7 +91,7 @@ public final class FilerBackupCommand implements Command {
         return tool.run(() -> backUp(invocation, tool));
     }
 
-    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         Chosen chosen = sink(invocation, tool);
         Backup.Options options = options(invocation.flags(), context, chosen);
@@ -104,15 +104,15 @@ public final class FilerBackupCommand implements Command {
 
     private static Chosen sink(Invocation invocation, ToolRun tool) throws IOException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication"));
-        configuration.warnings().forEach(tool::say);
+        configuration.warnings().forEach(tool::printMessage);
         try {
             return SinkSettings.choose(configuration, invocation.context().disk().get(), invocation.context().files());
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
     }
 
-    private static Backup.Options options(FlagValues flags, ProcessContext context, Chosen chosen) throws WrongArgumentsException {
+    private static Backup.Options options(FlagValues flags, ProcessContext context, Chosen chosen) throws InvalidArgumentsException {
         Duration ago = flags.duration("timeAgo");
         Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "filerExcludeFileNames")).onName()
                 .or(new NamePatterns(FilerAccess.list(flags, "filerExcludePathPatterns")).onAnyPart())
@@ -124,13 +124,13 @@ public final class FilerBackupCommand implements Command {
                 ago.isZero() ? Optional.empty() : Optional.of(context.clock().instant().minus(ago)), flags.isOn("initialSnapshot"));
     }
 
-    private static Predicate<String> nameExpression(String text) throws WrongArgumentsException {
+    private static Predicate<String> nameExpression(String text) throws InvalidArgumentsException {
         if (text.isEmpty()) return path -> false;
         try {
             Pattern pattern = Pattern.compile(text);
             return path -> pattern.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
-        } catch (PatternSyntaxException wrong) {
-            throw new WrongArgumentsException("-filerExcludeFileName: " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new InvalidArgumentsException("-filerExcludeFileName: " + invalid.getMessage());
         }
     }
 }

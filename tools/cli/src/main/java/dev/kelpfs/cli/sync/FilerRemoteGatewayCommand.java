@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -69,7 +69,7 @@ public final class FilerRemoteGatewayCommand implements Command {
         return tool.run(() -> follow(invocation, tool));
     }
 
-    private static boolean follow(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean follow(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
         Duration ago = flags.duration("timeAgo");

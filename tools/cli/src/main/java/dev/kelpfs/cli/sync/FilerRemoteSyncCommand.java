@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 
 /** The {@code weed filer.remote.sync} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerRemoteSyncCommand implements Command {
-    private static final Duration CHECK = Duration.ofSeconds(5);
+    private static final Duration MOUNT_CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
             Flag.text("dir", "", "mounted directory"),
             Flag.text("storageClass", "", "object storage class")
-                    .refused("per-run storage class; set s3.storage_class in remote.configure"),
+                    .rejected("per-run storage class; set s3.storage_class in remote.configure"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
 
@@ -67,7 +67,7 @@ public final class FilerRemoteSyncCommand implements Command {
         return tool.run(() -> writeBack(invocation, tool));
     }
 
-    private static boolean writeBack(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean writeBack(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         Duration ago = invocation.flags().duration("timeAgo");
         Optional<Instant> from = ago.isZero() ? Optional.empty() : Optional.of(context.clock().instant().minus(ago));
@@ -82,8 +82,8 @@ public final class FilerRemoteSyncCommand implements Command {
 
     private static void stopWhenUnmounted(ProcessContext context, ToolRun tool, WriteBack writeBack) {
         try {
-            while (isMounted(writeBack)) context.ticker().sleep(CHECK);
-            tool.say("the directory is no longer mounted");
+            while (isMounted(writeBack)) context.ticker().sleep(MOUNT_CHECK_INTERVAL);
+            tool.printMessage("the directory is no longer mounted");
             context.signals().stop();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

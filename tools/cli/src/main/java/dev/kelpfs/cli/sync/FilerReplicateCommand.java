@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -28,7 +28,7 @@ import java.util.Optional;
 /** The {@code weed filer.replicate} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerReplicateCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(FollowerRun.FLAGS);
-    private static final int GRPC_DISTANCE = 10_000;
+    private static final int GRPC_PORT_OFFSET = 10_000;
     private static final String SOURCE = "source.filer";
 
     @Override
@@ -65,9 +65,9 @@ public final class FilerReplicateCommand implements Command {
         return tool.run(() -> replicate(invocation, tool));
     }
 
-    private static boolean replicate(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean replicate(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication", "notification"));
-        configuration.warnings().forEach(tool::say);
+        configuration.warnings().forEach(tool::printMessage);
         try {
             ServerAddress source = source(configuration);
             Chosen chosen = SinkSettings.choose(configuration, invocation.context().disk().get(), invocation.context().files());
@@ -83,8 +83,8 @@ public final class FilerReplicateCommand implements Command {
                     QueueFollower follower = Backup.startFromQueue(filer, queue, sink, options, invocation.context().ticker())) {
                 return FollowerRun.untilStopped(invocation, tool, List.of(follower));
             }
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
     }
 
@@ -97,10 +97,10 @@ public final class FilerReplicateCommand implements Command {
             if (colon < 1) throw new IllegalArgumentException("missing port");
             if (ports.contains(".")) return ServerAddress.parse(text);
             int port = Integer.parseInt(ports);
-            return ServerAddress.parse(text.substring(0, colon) + ":" + (port > GRPC_DISTANCE ? port - GRPC_DISTANCE : port) + "." + port);
-        } catch (IllegalArgumentException wrong) {
+            return ServerAddress.parse(text.substring(0, colon) + ":" + (port > GRPC_PORT_OFFSET ? port - GRPC_PORT_OFFSET : port) + "." + port);
+        } catch (IllegalArgumentException invalid) {
             throw new ConfigurationException(
-                    SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text + "\"", wrong);
+                    SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text + "\"", invalid);
         }
     }
 }

@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -24,8 +24,8 @@ import java.util.Optional;
 
 /** The {@code weed filer.sync} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerSyncCommand implements Command {
-    private static final int MAX_PARALLEL = 1024;
-    private static final int USUAL_PARALLEL = 32;
+    private static final int MAX_CONCURRENCY = 1024;
+    private static final int DEFAULT_CONCURRENCY = 32;
     private static final String PLACEMENT = "placement options for this command; use filer storage rules (fs.configure)";
 
     private static final FlagTable FLAGS = FlagTable.of(allFlags());
@@ -35,12 +35,12 @@ public final class FilerSyncCommand implements Command {
                 Flag.text("a", "", "filer address of cluster A"),
                 Flag.text("b", "", "filer address of cluster B"),
                 Flag.toggle("isActivePassive", false, "replicate one way only, from A to B"),
-                Flag.integer("concurrency", USUAL_PARALLEL, "number of changes to apply in parallel, per direction"),
-                Flag.integer("chunkConcurrency", USUAL_PARALLEL, "number of chunks to copy in parallel, per direction"),
-                Flag.toggle("debug", false, "profiling").later("HTTP profiling"),
-                Flag.integer("debug.port", 6060, "profiling port").later("HTTP profiling"),
-                Flag.text("cpuprofile", "", "CPU profile output file").later("Go profiles"),
-                Flag.text("memprofile", "", "memory profile output file").later("Go profiles")));
+                Flag.integer("concurrency", DEFAULT_CONCURRENCY, "number of changes to apply in parallel, per direction"),
+                Flag.integer("chunkConcurrency", DEFAULT_CONCURRENCY, "number of chunks to copy in parallel, per direction"),
+                Flag.toggle("debug", false, "profiling").ignored("HTTP profiling"),
+                Flag.integer("debug.port", 6060, "profiling port").ignored("HTTP profiling"),
+                Flag.text("cpuprofile", "", "CPU profile output file").ignored("Go profiles"),
+                Flag.text("memprofile", "", "memory profile output file").ignored("Go profiles")));
         flags.addAll(FollowerRun.FLAGS);
         for (String side : List.of("a", "b")) {
             String name = side.toUpperCase(Locale.ROOT);
@@ -49,13 +49,13 @@ public final class FilerSyncCommand implements Command {
                     Flag.text(side + ".excludePaths", "", "comma-separated directories on " + name + " whose contents are excluded"),
                     Flag.integer(side + ".fromTsMs", 0, "replay changes on " + name + " starting at this time, in ms since the epoch"),
                     Flag.toggle(side + ".doDeleteFiles", true, "apply deletions from the other cluster to " + name),
-                    Flag.text(side + ".security", "", "security.toml for " + name).refused("per-cluster certificates"),
+                    Flag.text(side + ".security", "", "security.toml for " + name).rejected("per-cluster certificates"),
                     Flag.toggle(side + ".filerProxy", false, "read and write data on " + name + " through its filer"),
-                    Flag.toggle(side + ".debug", false, "print changes on " + name).later("change printing; see filer.meta.tail"),
-                    Flag.text(side + ".replication", "", "replication for data written to " + name).refused(PLACEMENT),
-                    Flag.text(side + ".collection", "", "collection for data written to " + name).refused(PLACEMENT),
-                    Flag.integer(side + ".ttlSec", 0, "TTL for data written to " + name).refused(PLACEMENT),
-                    Flag.text(side + ".disk", "", "disk type for data written to " + name).refused(PLACEMENT)));
+                    Flag.toggle(side + ".debug", false, "print changes on " + name).ignored("change printing; see filer.meta.tail"),
+                    Flag.text(side + ".replication", "", "replication for data written to " + name).rejected(PLACEMENT),
+                    Flag.text(side + ".collection", "", "collection for data written to " + name).rejected(PLACEMENT),
+                    Flag.integer(side + ".ttlSec", 0, "TTL for data written to " + name).rejected(PLACEMENT),
+                    Flag.text(side + ".disk", "", "disk type for data written to " + name).rejected(PLACEMENT)));
         }
         return flags;
     }
@@ -97,7 +97,7 @@ public final class FilerSyncCommand implements Command {
         return tool.run(() -> sync(invocation, tool));
     }
 
-    private static boolean sync(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean sync(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
         try (FilerClient a = FilerAccess.await(invocation, tool, "a");
@@ -111,7 +111,7 @@ public final class FilerSyncCommand implements Command {
         }
     }
 
-    private static Side side(FlagValues flags, String side, FilerClient filer) throws WrongArgumentsException {
+    private static Side side(FlagValues flags, String side, FilerClient filer) throws InvalidArgumentsException {
         long fromMillis = flags.integer(side + ".fromTsMs");
         return new Side(
                 flags.text(side), filer, FilerAccess.path(flags, side + ".path"), FilerAccess.paths(flags, side + ".excludePaths"),
@@ -120,6 +120,6 @@ public final class FilerSyncCommand implements Command {
 
     private static int parallel(FlagValues flags, String flag) {
         long given = flags.integer(flag);
-        return given < 1 || given > MAX_PARALLEL ? USUAL_PARALLEL : (int) given;
+        return given < 1 || given > MAX_CONCURRENCY ? DEFAULT_CONCURRENCY : (int) given;
     }
 }

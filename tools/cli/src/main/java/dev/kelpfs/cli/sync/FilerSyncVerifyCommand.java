@@ -7,7 +7,7 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
@@ -34,8 +34,8 @@ public final class FilerSyncVerifyCommand implements Command {
             Flag.text("b", "", "filer address of cluster B"),
             Flag.text("a.path", "/", "directory to compare on A"),
             Flag.text("b.path", "/", "directory to compare on B"),
-            Flag.text("a.security", "", "security.toml for A").refused("per-cluster certificates"),
-            Flag.text("b.security", "", "security.toml for B").refused("per-cluster certificates"),
+            Flag.text("a.security", "", "security.toml for A").rejected("per-cluster certificates"),
+            Flag.text("b.security", "", "security.toml for B").rejected("per-cluster certificates"),
             Flag.toggle("isActivePassive", false, "allow files that exist only on B"),
             Flag.duration("modifiedTimeAgo", "0s", "skip files modified within this duration"),
             Flag.toggle("repair", false, "reconcile both sides; the latest change to each path wins"),
@@ -89,12 +89,12 @@ public final class FilerSyncVerifyCommand implements Command {
         return code == ExitCode.OK && differs[0] ? ExitCode.DIFFERENT : code;
     }
 
-    private static boolean compare(Invocation invocation, ToolRun tool) throws IOException, WrongArgumentsException {
+    private static boolean compare(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         boolean isJson = flags.isOn("jsonOutput");
         PrintStream out = invocation.context().out();
-        Duration young = flags.duration("modifiedTimeAgo");
-        long newest = young.isZero() ? Long.MAX_VALUE : invocation.context().clock().instant().minus(young).getEpochSecond();
+        Duration minAge = flags.duration("modifiedTimeAgo");
+        long newest = minAge.isZero() ? Long.MAX_VALUE : invocation.context().clock().instant().minus(minAge).getEpochSecond();
         try (FilerClient a = FilerAccess.connect(invocation, tool, "a"); FilerClient b = FilerAccess.connect(invocation, tool, "b")) {
             Side sideA = new Side(a, FilerAccess.path(flags, "a.path"));
             Side sideB = new Side(b, FilerAccess.path(flags, "b.path"));
@@ -116,17 +116,17 @@ public final class FilerSyncVerifyCommand implements Command {
 
     private static Summary compare(Invocation invocation, Verification verification) throws IOException {
         try (Progress progress = invocation.progress("comparing", "entries")) {
-            return verification.watchedBy(() -> progress.add(1, 0)).run();
+            return verification.withProgressListener(() -> progress.add(1, 0)).run();
         }
     }
 
     private static String text(Difference difference) {
         return "%-16s %s".formatted("[" + difference.kind() + "]", difference.path())
-                + difference.a().map(entry -> " " + about(entry)).orElse("")
-                + difference.b().map(entry -> " " + about(entry)).orElse("");
+                + difference.a().map(entry -> " " + describe(entry)).orElse("")
+                + difference.b().map(entry -> " " + describe(entry)).orElse("");
     }
 
-    private static String about(Entry entry) {
+    private static String describe(Entry entry) {
         if (entry.getIsDirectory()) return "(directory)";
         return "(size=" + Difference.size(entry) + ", etag=" + EntryContent.etag(entry).orElse("") + ")";
     }

@@ -9,7 +9,7 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.ReportFiles;
-import dev.kelpfs.sync.follow.WantedState;
+import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -26,13 +26,13 @@ import java.util.Map;
 final class FollowerReports {
     private static final int FILE_MODE = 0600;
     /** Interval between polls of the desired state. */
-    private static final Duration ROUND = Duration.ofSeconds(2);
-    private static final int ROUNDS_PER_REPORT = (int) (ReportFiles.PERIOD.toSeconds() / ROUND.toSeconds());
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final int POLLS_PER_REPORT = (int) (ReportFiles.PERIOD.toSeconds() / POLL_INTERVAL.toSeconds());
 
     private final Invocation invocation;
     private final ToolRun tool;
     private final List<? extends Follower> followers;
-    private final Map<String, WantedState> known = new HashMap<>();
+    private final Map<String, DesiredState> known = new HashMap<>();
     /** Connected filers, keyed by address. */
     private final Map<String, FilerClient> filers = new HashMap<>();
 
@@ -46,8 +46,8 @@ final class FollowerReports {
     void run() {
         try {
             for (int round = 0; true; round++) {
-                for (Follower each : followers) exchange(each, round % ROUNDS_PER_REPORT == 0);
-                invocation.context().ticker().sleep(ROUND);
+                for (Follower each : followers) exchange(each, round % POLLS_PER_REPORT == 0);
+                invocation.context().ticker().sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -66,9 +66,9 @@ final class FollowerReports {
                 filer = FilerAccess.connect(invocation, tool, ServerAddress.parseList(source));
                 filers.put(source, filer);
             }
-            boolean isChanged = obey(follower, filer, name(status));
+            boolean isChanged = applyDesiredState(follower, filer, name(status));
             if (isReportDue || isChanged) report(follower.status(), filer);
-        } catch (IOException silent) {
+        } catch (IOException unreachable) {
             // The follower is waiting for this filer too, and reports that itself.
         } catch (IllegalArgumentException noFiler) {
             // The changes come from a queue, so there is no filer to report to.
@@ -80,15 +80,15 @@ final class FollowerReports {
      *
      * @return whether the desired state changed
      */
-    private boolean obey(Follower follower, FilerClient filer, String report) throws IOException {
-        WantedState wanted = WantedState.find(filer, report);
-        WantedState before = known.put(report, wanted);
+    private boolean applyDesiredState(Follower follower, FilerClient filer, String report) throws IOException {
+        DesiredState desired = DesiredState.find(filer, report);
+        DesiredState before = known.put(report, desired);
         // The follower reads the state at startup, which may race with an update.
-        if (follower.status().isPaused() != wanted.isPaused()) follower.setPaused(wanted.isPaused());
-        if (wanted.equals(before == null ? WantedState.USUAL : before)) return false;
+        if (follower.status().isPaused() != desired.isPaused()) follower.setPaused(desired.isPaused());
+        if (desired.equals(before == null ? DesiredState.DEFAULT : before)) return false;
         // After startup all failed paths are retried anyway, and a previously skipped path may have changed since.
-        if (before != null && wanted.retried().isAfter(before.retried())) follower.retryFailed();
-        if (before != null) wanted.skippedSince(before).forEach(follower::skip);
+        if (before != null && desired.retried().isAfter(before.retried())) follower.retryFailed();
+        if (before != null) desired.skippedSince(before).forEach(follower::skip);
         return true;
     }
 

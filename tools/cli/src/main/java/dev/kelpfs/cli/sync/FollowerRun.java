@@ -2,9 +2,9 @@ package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.OutputForm;
+import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.flags.Flag;
@@ -30,23 +30,23 @@ import java.util.stream.Collectors;
 /** Shared run loop of the commands that follow changes: runs until stopped and reports progress as metrics or JSON. */
 final class FollowerRun {
     private static final Duration REPORT_PERIOD = Duration.ofSeconds(10);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-    private static final int MOST_NAMED = 10;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final int MAX_LISTED_PATHS = 10;
     private static final int MAX_MEBIBYTES = 1 << 20;
 
     static final List<Flag> FLAGS = List.of(
             Flag.integer("maxMBps", 0, "bandwidth limit in MiB/s, per direction; 0 means unlimited"),
             Flag.integer("metricsPort", 0, "port for the Prometheus /metrics endpoint; 0 disables it"),
             Flag.text("metricsIp", "", "bind address for the metrics port; defaults to all interfaces"),
-            OutputForm.FLAG);
+            OutputFormat.FLAG);
 
     private FollowerRun() {}
 
     /** Returns the {@code -maxMBps} limit in bytes per second; 0 means unlimited. */
-    static long bytesPerSecond(FlagValues flags) throws WrongArgumentsException {
+    static long bytesPerSecond(FlagValues flags) throws InvalidArgumentsException {
         long mebibytes = flags.integer("maxMBps");
         if (mebibytes >= 0 && mebibytes <= MAX_MEBIBYTES) return mebibytes << 20;
-        throw new WrongArgumentsException("-maxMBps must be between 0 and " + MAX_MEBIBYTES + ", got " + mebibytes);
+        throw new InvalidArgumentsException("-maxMBps must be between 0 and " + MAX_MEBIBYTES + ", got " + mebibytes);
     }
 
     /**
@@ -56,19 +56,19 @@ final class FollowerRun {
      * @throws IOException if the metrics port cannot be opened
      */
     static boolean untilStopped(Invocation invocation, ToolRun tool, List<? extends Follower> followers)
-            throws IOException, WrongArgumentsException {
+            throws IOException, InvalidArgumentsException {
         Supplier<List<FollowerStatus>> status = () -> followers.stream().map(Follower::status).toList();
         ProcessContext context = invocation.context();
-        boolean isJson = OutputForm.of(invocation) == OutputForm.JSON;
+        boolean isJson = OutputFormat.of(invocation) == OutputFormat.JSON;
         long port = invocation.flags().integer("metricsPort");
-        if (port < 0 || port > 65_535) throw new WrongArgumentsException("-metricsPort must be between 0 and 65535, got " + port);
+        if (port < 0 || port > 65_535) throw new InvalidArgumentsException("-metricsPort must be between 0 and 65535, got " + port);
         try (HttpRuntime http = port == 0 ? null : HttpRuntime.start(1, context.clock(), context.ticker());
                 HttpServer metrics = http == null ? null : serve(http, invocation.flags().text("metricsIp"), (int) port, status)) {
-            status.get().forEach(each -> tool.say("following " + each.name()));
-            if (metrics != null) tool.say("serving metrics on port " + metrics.port());
-            Thread printing = Thread.ofVirtual().start(isJson ? () -> print(context, status) : () -> showFirstCopy(invocation, status));
+            status.get().forEach(each -> tool.printMessage("following " + each.name()));
+            if (metrics != null) tool.printMessage("serving metrics on port " + metrics.port());
+            Thread printing = Thread.ofVirtual().start(isJson ? () -> print(context, status) : () -> showInitialCopy(invocation, status));
             Thread reporting = Thread.ofVirtual().start(new FollowerReports(invocation, tool, followers)::run);
-            context.signals().take(() -> { });
+            context.signals().install(() -> { });
             context.signals().awaitStop();
             printing.interrupt();
             reporting.interrupt();
@@ -83,8 +83,8 @@ final class FollowerRun {
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
         List<FollowerStatus> incomplete = all.stream().filter(each -> each.failed() > 0).toList();
         for (FollowerStatus each : incomplete) {
-            tool.say(each.name() + ": " + each.failed() + " paths are missing or stale on the target, including " + each.examples().stream()
-                    .limit(MOST_NAMED).map(path -> path.path() + " (" + path.reason() + ")").collect(Collectors.joining("; ")));
+            tool.printMessage(each.name() + ": " + each.failed() + " paths are missing or stale on the target, including " + each.examples().stream()
+                    .limit(MAX_LISTED_PATHS).map(path -> path.path() + " (" + path.reason() + ")").collect(Collectors.joining("; ")));
         }
         return incomplete.isEmpty();
     }
@@ -111,13 +111,13 @@ final class FollowerRun {
     /**
      * Shows the progress of the initial copy, which may take days. After that, a follower is always nearly caught up.
      */
-    private static void showFirstCopy(Invocation invocation, Supplier<List<FollowerStatus>> status) {
+    private static void showInitialCopy(Invocation invocation, Supplier<List<FollowerStatus>> status) {
         List<FollowerStatus> now = status.get();
         if (now.stream().noneMatch(FollowerStatus::isFirstCopy)) return;
         try (Progress progress = invocation.progress("copying existing files", "entries")) {
             for (; now.stream().anyMatch(FollowerStatus::isFirstCopy); now = status.get()) {
                 progress.counted(now.stream().mapToLong(FollowerStatus::applied).sum());
-                invocation.context().ticker().sleep(BETWEEN_LOOKS);
+                invocation.context().ticker().sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

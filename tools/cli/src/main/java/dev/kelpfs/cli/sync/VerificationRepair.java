@@ -37,10 +37,10 @@ final class VerificationRepair {
         ProcessContext context = invocation.context();
         List<Item> items = differences.stream().map(this::item).toList();
         boolean isBothWays = !invocation.flags().isOn("isActivePassive");
-        tool.say("repairing " + items.size() + " paths" + (items.size() == MAX_PATHS ? "; run again to repair the rest" : ""));
+        tool.printMessage("repairing " + items.size() + " paths" + (items.size() == MAX_PATHS ? "; run again to repair the rest" : ""));
         try (ClusterRepair repair = ClusterRepair.open(
                 side("a", a), side("b", b), isBothWays, items, LIMITS, context.clock(), context.ticker(),
-                (path, reason) -> tool.say("failed to repair " + path + ": " + reason.getMessage()))) {
+                (path, reason) -> tool.printMessage("failed to repair " + path + ": " + reason.getMessage()))) {
             repair.repair(items);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

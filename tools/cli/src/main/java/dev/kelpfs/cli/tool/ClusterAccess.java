@@ -22,9 +22,9 @@ public final class ClusterAccess {
      * @param onWarning receives warnings about the file
      * @throws ConfigurationException if a certificate is unusable; the message identifies it
      */
-    public static ClientTls tls(Invocation invocation, Consumer<String> say) throws ConfigurationException {
+    public static ClientTls tls(Invocation invocation, Consumer<String> onWarning) throws ConfigurationException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));
-        configuration.warnings().forEach(say);
+        configuration.warnings().forEach(onWarning);
         return new TlsSettings(configuration, invocation.context().files()).client();
     }
 }

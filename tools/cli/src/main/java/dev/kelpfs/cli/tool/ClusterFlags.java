@@ -29,36 +29,36 @@ public final class ClusterFlags {
      * @throws InvalidArgumentsException if the value contains no master address
      * @throws IOException if the configured certificates are unusable
      */
-    public static ClientOptions options(Invocation invocation, ToolRun tool, String masters) throws IOException, WrongArgumentsException {
+    public static ClientOptions options(Invocation invocation, ToolRun tool, String masters) throws IOException, InvalidArgumentsException {
         try {
             List<ServerAddress> addresses = ServerAddress.parseList(masters);
-            if (addresses.isEmpty()) throw new WrongArgumentsException("-master is empty, expected host:port of a master");
-            return ClientOptions.of(addresses).withTls(ClusterAccess.tls(invocation, tool::say));
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-master: " + wrong.getMessage());
+            if (addresses.isEmpty()) throw new InvalidArgumentsException("-master is empty, expected host:port of a master");
+            return ClientOptions.of(addresses).withTls(ClusterAccess.tls(invocation, tool::printMessage));
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-master: " + invalid.getMessage());
         }
     }
 
     /** Returns the file placement specified by the collection, replication and disk flags. */
-    public static Placement placement(Invocation invocation) throws WrongArgumentsException {
+    public static Placement placement(Invocation invocation) throws InvalidArgumentsException {
         String replication = invocation.flags().text(REPLICATION.name());
         try {
             if (!replication.isEmpty()) ReplicaPlacement.parse(replication);
             return Placement.DEFAULT.inCollection(invocation.flags().text(COLLECTION.name())).replicated(replication)
                     .onDisk(invocation.flags().text(DISK.name()));
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException(String.valueOf(invalid.getMessage()));
         }
     }
 
     /** Parses a TTL. */
-    public static Ttl ttl(String text) throws WrongArgumentsException {
+    public static Ttl ttl(String text) throws InvalidArgumentsException {
         try {
             return Ttl.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-ttl: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-ttl: " + invalid.getMessage());
         }
     }
 }

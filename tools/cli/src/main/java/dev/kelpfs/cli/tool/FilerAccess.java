@@ -19,7 +19,7 @@ public final class FilerAccess {
     /** Kept short because these tools report the wait and do their own retries. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
     /** Timeout for a filer's first response; later requests may take longer. */
-    private static final Duration FIRST_ANSWER = Duration.ofSeconds(10);
+    private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
     private FilerAccess() {}
 
@@ -29,31 +29,31 @@ public final class FilerAccess {
      * @param flag the flag holding the comma-separated addresses of filers that share a metadata store
      * @throws IOException if no filer responds; the message includes the address
      */
-    public static FilerClient connect(Invocation invocation, ToolRun tool, String flag) throws IOException, WrongArgumentsException {
-        return answering(open(invocation, tool, flag));
+    public static FilerClient connect(Invocation invocation, ToolRun tool, String flag) throws IOException, InvalidArgumentsException {
+        return requireReachable(open(invocation, tool, flag));
     }
 
     public static FilerClient connect(Invocation invocation, ToolRun tool, List<ServerAddress> filers) throws IOException {
         return connect(invocation, tool, FilerClientOptions.of(filers));
     }
 
-    private static FilerClient answering(FilerClient filer) throws IOException {
+    private static FilerClient requireReachable(FilerClient filer) throws IOException {
         try {
-            filer.requireAnswer(FIRST_ANSWER);
+            filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
             return filer;
-        } catch (IOException silent) {
+        } catch (IOException unreachable) {
             filer.close();
-            throw silent;
+            throw unreachable;
         }
     }
 
-    private static FilerClient open(Invocation invocation, ToolRun tool, String flag) throws IOException, WrongArgumentsException {
+    private static FilerClient open(Invocation invocation, ToolRun tool, String flag) throws IOException, InvalidArgumentsException {
         try {
             List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text(flag));
-            if (filers.isEmpty()) throw new WrongArgumentsException("-" + flag + " is missing, expected host:port of a filer");
+            if (filers.isEmpty()) throw new InvalidArgumentsException("-" + flag + " is missing, expected host:port of a filer");
             return open(invocation, tool, FilerClientOptions.of(filers).withAccess(access(invocation.flags(), flag)));
-        } catch (IllegalArgumentException wrong) {
-            throw new WrongArgumentsException("-" + flag + ": " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidArgumentsException("-" + flag + ": " + invalid.getMessage());
         }
     }
 
@@ -72,20 +72,20 @@ public final class FilerAccess {
      * @param options client options; the TLS settings and retry timeout are set here
      */
     public static FilerClient connect(Invocation invocation, ToolRun tool, FilerClientOptions options) throws IOException {
-        return answering(open(invocation, tool, options));
+        return requireReachable(open(invocation, tool, options));
     }
 
     private static FilerClient open(Invocation invocation, ToolRun tool, FilerClientOptions options) throws IOException {
         try {
             return FilerClient.connect(
-                    options.withRetryTimeout(RETRY_TIMEOUT).withTls(ClusterAccess.tls(invocation, tool::say)));
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+                    options.withRetryTimeout(RETRY_TIMEOUT).withTls(ClusterAccess.tls(invocation, tool::printMessage)));
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         }
     }
 
     /** Like {@code connect}, but waits until the filer responds. Intended for long-running tools. */
-    public static FilerClient await(Invocation invocation, ToolRun tool, String flag) throws IOException, WrongArgumentsException {
+    public static FilerClient await(Invocation invocation, ToolRun tool, String flag) throws IOException, InvalidArgumentsException {
         return await(tool, open(invocation, tool, flag));
     }
 
@@ -96,34 +96,34 @@ public final class FilerAccess {
     private static FilerClient await(ToolRun tool, FilerClient filer) throws IOException {
         for (int attempt = 0; ; attempt++) {
             try {
-                filer.requireAnswer(FIRST_ANSWER);
+                filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
                 return filer;
             } catch (FilerException failed) {
-                boolean isSilent = failed.reason() == Reason.UNREACHABLE || failed.reason() == Reason.OUTCOME_UNKNOWN;
-                if (!isSilent || Thread.currentThread().isInterrupted()) {
+                boolean isUnreachable = failed.reason() == Reason.UNREACHABLE || failed.reason() == Reason.OUTCOME_UNKNOWN;
+                if (!isUnreachable || Thread.currentThread().isInterrupted()) {
                     filer.close();
                     throw failed;
                 }
-                if (attempt == 0) tool.say("waiting for the filer: " + failed.getMessage());
+                if (attempt == 0) tool.printMessage("waiting for the filer: " + failed.getMessage());
             }
         }
     }
 
     /** Returns the flag's value as an absolute filer path. */
-    public static String path(FlagValues flags, String flag) throws WrongArgumentsException {
+    public static String path(FlagValues flags, String flag) throws InvalidArgumentsException {
         return checked(flag, flags.text(flag));
     }
 
     /** Returns the flag's value as a list of comma-separated absolute filer paths. */
-    public static List<String> paths(FlagValues flags, String flag) throws WrongArgumentsException {
+    public static List<String> paths(FlagValues flags, String flag) throws InvalidArgumentsException {
         List<String> paths = list(flags, flag);
         for (String path : paths) checked(flag, path);
         return paths;
     }
 
-    private static String checked(String flag, String path) throws WrongArgumentsException {
+    private static String checked(String flag, String path) throws InvalidArgumentsException {
         if (path.startsWith("/")) return path;
-        throw new WrongArgumentsException("-" + flag + ": path must start with /, got \"" + path + "\"");
+        throw new InvalidArgumentsException("-" + flag + ": path must start with /, got \"" + path + "\"");
     }
 
     /** Splits a comma-separated flag value and trims each item. */

@@ -22,25 +22,25 @@ public final class ToolRun {
     /** The body of a tool. Returns false if it did not complete and has already reported why. */
     @FunctionalInterface
     public interface Work {
-        boolean run() throws IOException, WrongArgumentsException;
+        boolean run() throws IOException, InvalidArgumentsException;
     }
 
     public ExitCode run(Work work) throws StartException {
-        for (String notice : FlagWarnings.of(invocation.flags())) say(notice);
+        for (String notice : FlagWarnings.of(invocation.flags())) printMessage(notice);
         try {
             return work.run() ? ExitCode.OK : ExitCode.FAILED;
-        } catch (WrongArgumentsException wrong) {
-            say(String.valueOf(wrong.getMessage()));
+        } catch (InvalidArgumentsException invalid) {
+            printMessage(String.valueOf(invalid.getMessage()));
             return ExitCode.USAGE;
         } catch (IOException | UncheckedIOException failed) {
-            say(IoErrorText.of(failed));
+            printMessage(IoErrorText.of(failed));
             if (invocation.global().integer("v") > 0) failed.printStackTrace(err());
             return ExitCode.FAILED;
         }
     }
 
     /** Prints a diagnostic message to stderr. */
-    public void say(String line) {
+    public void printMessage(String line) {
         err().println("weed " + name + ": " + line);
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public final class VersionCommand implements Command {
     /** Maps JVM architecture names to those that SeaweedFS prints. */
-    private static final Map<String, String> PROCESSORS =
+    private static final Map<String, String> ARCHITECTURES =
             Map.of("x86_64", "amd64", "amd64", "amd64", "aarch64", "arm64", "arm64", "arm64", "x86", "386", "i386", "386");
 
     @Override
@@ -51,9 +51,9 @@ public final class VersionCommand implements Command {
     }
 
     /** Returns the version line; see the class comment for the format. */
-    public static String line(String systemName, String processor) {
+    public static String line(String systemName, String architecture) {
         String system = systemName.startsWith("Mac") ? "darwin" : systemName.toLowerCase(Locale.ROOT);
         return "version " + KelpVersion.SIZE_LIMIT + " " + KelpVersion.PROTOCOL + "  " + system + " "
-                + PROCESSORS.getOrDefault(processor, processor);
+                + ARCHITECTURES.getOrDefault(architecture, architecture);
     }
 }

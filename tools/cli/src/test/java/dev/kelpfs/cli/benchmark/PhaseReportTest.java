@@ -19,7 +19,7 @@ class PhaseReportTest {
     }
 
     @Test
-    void theReportHasTheLinesThatScriptsKnow() {
+    void keepsReportFormatThatScriptsParse() {
         Latencies latencies = new Latencies();
         for (int i = 0; i < 100; i++) latencies.add((i < 90 ? 4 : 20) * TENTH_OF_A_MILLI);
         latencies.add(15_000 * TENTH_OF_A_MILLI);
@@ -50,14 +50,14 @@ class PhaseReportTest {
     }
 
     @Test
-    void aLineOfEachSecond() {
+    void formatsPerSecondRateLine() {
         assertThat(PhaseReport.rateLine(972, 3108, 972, 1 << 20))
                 .isEqualTo("Completed 972 of 3108 requests, 31.3% 972.0/s 1.0MB/s");
         assertThat(PhaseReport.rateLine(0, 0, 0, 0)).contains("100.0%");
     }
 
     @Test
-    void percentilesAreThoseOfTheSortedTimes() {
+    void percentilesMatchSortedLatencies() {
         SplittableRandom random = Seed.announced("PhaseReportTest").random();
         for (int round = 0; round < 200; round++) {
             long[] values = random.longs(random.nextInt(1, 300), 0, random.nextBoolean() ? 12_000 : 20).toArray();
@@ -74,12 +74,12 @@ class PhaseReportTest {
     }
 
     @Test
-    void nothingMeasuredIsNoTime() {
+    void noSamplesYieldNoPercentiles() {
         assertThat(new Latencies().summary().percentiles()).isEmpty();
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
+    void rejectsInvalidFlags() {
         for (String[] line : new String[][] {
             {"benchmark", "-readOnly", "-writeOnly"}, {"benchmark", "-c=0"}, {"benchmark", "-deletePercent=101"},
             {"benchmark", "-replication=abc"}, {"benchmark", "-o=xml"}, {"benchmark", "-master="}}) {
@@ -90,7 +90,7 @@ class PhaseReportTest {
     }
 
     @Test
-    void aMissingListIsNamedBeforeAnyServerIsAsked() {
+    void reportsMissingListBeforeContactingServers() {
         FakeWorld world = new FakeWorld();
         assertThat(world.run("benchmark", "-readOnly", "-list=/nowhere/list.txt")).isEqualTo(ExitCode.FATAL);
         assertThat(world.err()).contains("id list /nowhere/list.txt does not exist");

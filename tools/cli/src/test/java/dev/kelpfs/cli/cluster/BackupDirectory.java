@@ -42,11 +42,11 @@ record BackupDirectory(Path path) {
         return new Saved(save(cluster, filer, cluster.channels(), problems::add), problems);
     }
 
-    ClusterBackup.Report save(InProcessCluster cluster, FilerClient filer, RpcChannels channels, Consumer<String> say) throws IOException {
+    ClusterBackup.Report save(InProcessCluster cluster, FilerClient filer, RpcChannels channels, Consumer<String> onProblem) throws IOException {
         try (SavedCluster saved = open(channels);
                 ShardBackup shards = ShardBackup.open(saved.shards(), SavedCluster.environment(context()), channels)) {
             ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), channels);
-            return new ClusterBackup(saved, filer, servers, shards, say,
+            return new ClusterBackup(saved, filer, servers, shards, onProblem,
                     (what, things) -> context().progress().start(what, things, false)).run();
         }
     }

@@ -36,7 +36,7 @@ class ErasureCodingTest {
     private final Seed seed = new Seed(9);
 
     @Test
-    void aVolumeIsCodedLosesFourShardsAndComesBack(TestDirectory directory) throws Exception {
+    void encodesRebuildsFourShardsAndDecodes(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 30, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
@@ -70,7 +70,7 @@ class ErasureCodingTest {
 
     /** The returning replica is older than the shards and has missed the deletions made since encoding. */
     @Test
-    void aCopyThatWasAwayDuringTheCodingGoesWhenItComesBack(TestDirectory directory) throws Exception {
+    void removesReplicaThatWasOfflineDuringEncoding(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 12, "001", "");
             List<InProcessCluster.Node> holders = holders(cluster, files);
@@ -81,14 +81,14 @@ class ErasureCodingTest {
             files.delete(holders.getLast().address(), files.first());
 
             holders.getFirst().start();
-            Await.until("the stale replica is removed", Await.LONGEST, () -> files.onDisk("\\.dat").isEmpty());
+            Await.until("the stale replica is removed", Await.MAX_TIMEOUT, () -> files.onDisk("\\.dat").isEmpty());
             files.assertAsStored("after the stale replica returned");
         }
     }
 
     /** Simulates writes that reached only one replica. */
     @Test
-    void filesThatOnlyOneCopyHasAreCodedToo(TestDirectory directory) throws Exception {
+    void encodesFilesPresentOnOnlyOneReplica(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 3, "001", "");
             List<InProcessCluster.Node> holders = holders(cluster, files);
@@ -102,7 +102,7 @@ class ErasureCodingTest {
     }
 
     @Test
-    void noServerGetsMoreShardsThanMayBeLost(TestDirectory directory) throws Exception {
+    void limitsShardsPerServerToParityCount(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             for (int i = 0; i < 6; i++) cluster.startServer("v" + i, "rack" + i / 2);
             cluster.startStopped();
@@ -116,25 +116,25 @@ class ErasureCodingTest {
 
     /** One server goes down temporarily, then four new ones join. No read may fail in the meantime. */
     @Test
-    void shardsAreSpreadAnewWhileTheyAreRead(TestDirectory directory) throws Exception {
+    void rebalancesShardsDuringReads(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
 
             InProcessCluster.Node lost = cluster.servers().getLast();
-            int had = files.onDisk(lost, SHARDS).size();
+            int lostShards = files.onDisk(lost, SHARDS).size();
             lost.stop();
-            awaitShards(cluster, 14 - had);
+            awaitShards(cluster, 14 - lostShards);
             shell(cluster, "lock; ec.rebuild -apply");
             lost.start();
-            awaitShards(cluster, 14 + had);
+            awaitShards(cluster, 14 + lostShards);
             shell(cluster, "lock; ec.balance -apply");
             assertThat(files.onDisk(SHARDS)).hasSize(14);
             files.assertAsStored("balanced");
 
             List<InProcessCluster.Node> old = cluster.servers();
             for (int i = 5; i < 9; i++) cluster.startServer("v" + i, "rack");
-            Await.until("all servers have registered", Await.LONGEST, () -> {
+            Await.until("all servers have registered", Await.MAX_TIMEOUT, () -> {
                 String known = cluster.shell("volume.list -o=json").out();
                 return cluster.servers().stream().allMatch(server -> known.contains(server.address()));
             });
@@ -160,9 +160,9 @@ class ErasureCodingTest {
         while (!end.get() || count < files.live().size()) {
             for (Map.Entry<String, byte[]> file : files.live().entrySet()) {
                 String url = servers.get(count++ % servers.size()).address() + "/" + file.getKey();
-                HttpResponse<byte[]> answer = files.send("GET", url, new byte[0]);
-                assertThat(answer.statusCode()).as(url).isEqualTo(200);
-                assertThat(answer.body()).as(url).isEqualTo(file.getValue());
+                HttpResponse<byte[]> response = files.send("GET", url, new byte[0]);
+                assertThat(response.statusCode()).as(url).isEqualTo(200);
+                assertThat(response.body()).as(url).isEqualTo(file.getValue());
             }
         }
         return count;
@@ -170,7 +170,7 @@ class ErasureCodingTest {
 
     /** The read is reconstructed from the other shards, and the corrupt shard is repaired shortly afterwards. */
     @Test
-    void aFlippedBitIsHealed(TestDirectory directory) throws Exception {
+    void repairsFlippedBit(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
@@ -179,17 +179,17 @@ class ErasureCodingTest {
 
             flip(first, stored.length / 50);
             files.assertAsStored("with a flipped bit");
-            Await.until("the shard is repaired", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
+            Await.until("the shard is repaired", Await.MAX_TIMEOUT, () -> Arrays.equals(Files.readAllBytes(first), stored));
             flip(first, stored.length / 40);
             files.assertAsStored("with a second flipped bit");
-            Await.until("the shard is repaired again", Await.LONGEST, () -> Arrays.equals(Files.readAllBytes(first), stored));
+            Await.until("the shard is repaired again", Await.MAX_TIMEOUT, () -> Arrays.equals(Files.readAllBytes(first), stored));
 
             // Reads never touch a parity shard, so only a scrub finds this corruption.
             Path parity = files.onDisk("\\.ec11").getFirst();
             byte[] intact = Files.readAllBytes(parity);
             flip(parity, 17);
-            InProcessCluster.Ended scrub = cluster.shell("lock; ec.scrub -details");
-            assertThat(scrub.done()).as(scrub.err()).isTrue();
+            InProcessCluster.ShellResult scrub = cluster.shell("lock; ec.scrub -details");
+            assertThat(scrub.succeeded()).as(scrub.err()).isTrue();
             assertThat(scrub.out()).contains("shard 11 was corrupt").contains("has been repaired");
             assertThat(Files.readAllBytes(parity)).isEqualTo(intact);
         }
@@ -197,7 +197,7 @@ class ErasureCodingTest {
 
     /** Uses nine shards, tolerating the loss of three. The master learns the ratio from the volume servers. */
     @Test
-    void anotherRatioServesFromTheFirstShardToTheLast(TestDirectory directory) throws Exception {
+    void supportsCustomRatioEndToEnd(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             assertThat(cluster.shell("ec.encode -ratio=6+3 -apply=false -o=json -volumeId=" + files.volume()).out())
@@ -212,8 +212,8 @@ class ErasureCodingTest {
             restart(cluster);
             awaitShards(cluster, 6);
             files.assertAsStored("with six shards");
-            InProcessCluster.Ended check = cluster.shell("ec.check.replication -o=json");
-            assertThat(check.done()).isFalse();
+            InProcessCluster.ShellResult check = cluster.shell("ec.check.replication -o=json");
+            assertThat(check.succeeded()).isFalse();
             assertThat(check.out()).contains("\"missing\":[0,4,8],\"surplus\":[]");
             shell(cluster, "lock; ec.rebuild -apply");
             assertThat(files.onDisk(SHARDS)).hasSize(9);
@@ -226,19 +226,19 @@ class ErasureCodingTest {
 
     /** All servers have the same index, so shards that have lost theirs can be recovered. */
     @Test
-    void shardsWhoseIndexIsLostAreServedAgain(TestDirectory directory) throws Exception {
+    void recoversShardsAfterIndexLoss(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
-            InProcessCluster.Node damaged = cluster.servers().getFirst();
-            List<Path> shards = files.onDisk(damaged, SHARDS);
-            damaged.stop();
-            for (Path file : files.onDisk(damaged, "\\.(ecx|ecj|vif|ecsum)")) Files.delete(file);
-            damaged.start();
+            InProcessCluster.Node affected = cluster.servers().getFirst();
+            List<Path> shards = files.onDisk(affected, SHARDS);
+            affected.stop();
+            for (Path file : files.onDisk(affected, "\\.(ecx|ecj|vif|ecsum)")) Files.delete(file);
+            affected.start();
             awaitShards(cluster, 14 - shards.size());
 
-            InProcessCluster.Ended rebuild = cluster.shell("lock; ec.rebuild -apply");
-            assertThat(rebuild.done()).as(rebuild.err()).isTrue();
+            InProcessCluster.ShellResult rebuild = cluster.shell("lock; ec.rebuild -apply");
+            assertThat(rebuild.succeeded()).as(rebuild.err()).isTrue();
             assertThat(rebuild.out()).contains("recovered " + shards.size() + " unserved shards").doesNotContain("rebuilt");
             awaitShards(cluster, 14);
             files.assertAsStored("with all shards again");
@@ -246,23 +246,23 @@ class ErasureCodingTest {
     }
 
     @Test
-    void theMasterEncodesByPolicyAndMakesLostShardsAnew(TestDirectory directory) throws Exception {
-        Maintenance usual = Maintenance.DEFAULT;
-        Maintenance eager = new Maintenance(usual.garbageThreshold(), usual.parallelVacuumsPerServer(), "", usual.sleepMinutes(),
+    void masterEncodesByPolicyAndRebuildsLostShards(TestDirectory directory) throws Exception {
+        Maintenance defaults = Maintenance.DEFAULT;
+        Maintenance eager = new Maintenance(defaults.garbageThreshold(), defaults.parallelVacuumsPerServer(), "", defaults.sleepMinutes(),
                 new RepairSettings(Duration.ofSeconds(1), 0, 1),
                 new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5)));
         try (InProcessCluster cluster = fiveServers(directory, eager)) {
             StoredFiles files = StoredFiles.store(cluster, 5, "000", "warm");
-            Await.until("the first shards are created", Await.LONGEST, () -> !files.onDisk(SHARDS).isEmpty());
-            Await.until("the volume is encoded", Await.LONGEST, () -> files.onDisk("\\.dat").isEmpty());
+            Await.until("the first shards are created", Await.MAX_TIMEOUT, () -> !files.onDisk(SHARDS).isEmpty());
+            Await.until("the volume is encoded", Await.MAX_TIMEOUT, () -> files.onDisk("\\.dat").isEmpty());
             assertThat(files.onDisk(SHARDS)).hasSize(14);
 
             InProcessCluster.Node lost = cluster.servers().getFirst();
             lost.stop();
-            Await.until("all shards are rebuilt", Await.LONGEST,
+            Await.until("all shards are rebuilt", Await.MAX_TIMEOUT,
                     () -> files.onDisk(SHARDS).size() - files.onDisk(lost, SHARDS).size() == 14);
             lost.start();
-            Await.until("duplicate shards are removed", Await.LONGEST, () -> files.onDisk(SHARDS).size() == 14);
+            Await.until("duplicate shards are removed", Await.MAX_TIMEOUT, () -> files.onDisk(SHARDS).size() == 14);
             files.assertAsStored("repaired");
         }
     }
@@ -295,7 +295,7 @@ class ErasureCodingTest {
     }
 
     static void awaitShards(InProcessCluster cluster, int count) throws Exception {
-        Await.until("the master lists " + count + " shards", Await.LONGEST, () -> {
+        Await.until("the master lists " + count + " shards", Await.MAX_TIMEOUT, () -> {
             Matcher shards = Pattern.compile("\"shards\":\\[([0-9,]*)\\]").matcher(cluster.shell("volume.list -o=json").out());
             int found = 0;
             while (shards.find()) found += shards.group(1).split(",").length;
@@ -304,7 +304,7 @@ class ErasureCodingTest {
     }
 
     static void shell(InProcessCluster cluster, String line) throws Exception {
-        InProcessCluster.Ended ended = cluster.shell(line);
-        assertThat(ended.done()).as(ended.out() + ended.err()).isTrue();
+        InProcessCluster.ShellResult result = cluster.shell(line);
+        assertThat(result.succeeded()).as(result.out() + result.err()).isTrue();
     }
 }

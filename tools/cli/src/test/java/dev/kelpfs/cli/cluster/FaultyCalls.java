@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultyCalls implements AutoCloseable {
     /** Which side crashes, and when. */
-    enum Death {
+    enum CrashPoint {
         /** The client crashes before sending the call. */
         CLIENT_BEFORE,
         /** The client crashes after sending the call. */
@@ -36,7 +36,7 @@ final class FaultyCalls implements AutoCloseable {
 
     private final InProcessCluster cluster;
     private final int at;
-    private final Death death;
+    private final CrashPoint crashPoint;
     private final AtomicInteger calls = new AtomicInteger();
     private final Set<ServerAddress> deadServers = ConcurrentHashMap.newKeySet();
     private final RpcChannels channels = new RpcChannels(Channel::new);
@@ -47,10 +47,10 @@ final class FaultyCalls implements AutoCloseable {
      *
      * @param at number of the call at which to crash; 0 for none
      */
-    FaultyCalls(InProcessCluster cluster, int at, Death death) {
+    FaultyCalls(InProcessCluster cluster, int at, CrashPoint crashPoint) {
         this.cluster = cluster;
         this.at = at;
-        this.death = death;
+        this.crashPoint = crashPoint;
     }
 
     RpcChannels channels() {
@@ -63,7 +63,7 @@ final class FaultyCalls implements AutoCloseable {
     }
 
     /** Returns whether the chosen call has been reached. */
-    boolean hasStruck() {
+    boolean hasTriggered() {
         return at > 0 && calls.get() >= at;
     }
 
@@ -93,7 +93,7 @@ final class FaultyCalls implements AutoCloseable {
             int number = calls.incrementAndGet();
             if (clientIsDead || deadServers.contains(server)) return new FailedCall<>();
             if (number != at) return real().newCall(method, options);
-            return switch (death) {
+            return switch (crashPoint) {
                 case CLIENT_BEFORE -> {
                     clientIsDead = true;
                     yield new FailedCall<>();
@@ -106,7 +106,7 @@ final class FaultyCalls implements AutoCloseable {
                     kill(server);
                     yield new FailedCall<>();
                 }
-                case SERVER_AFTER -> new UnansweredCall<>(real().newCall(method, options), () -> kill(server));
+                case SERVER_AFTER -> new LostResponseCall<>(real().newCall(method, options), () -> kill(server));
             };
         }
 
@@ -193,12 +193,12 @@ final class FaultyCalls implements AutoCloseable {
     }
 
     /** A call that is processed but whose response is lost. */
-    private static final class UnansweredCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
-        private final Runnable afterwards;
+    private static final class LostResponseCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
+        private final Runnable afterCall;
 
-        UnansweredCall(ClientCall<Q, A> call, Runnable afterwards) {
+        LostResponseCall(ClientCall<Q, A> call, Runnable afterCall) {
             super(call);
-            this.afterwards = afterwards;
+            this.afterCall = afterCall;
         }
 
         @Override
@@ -212,7 +212,7 @@ final class FaultyCalls implements AutoCloseable {
 
                 @Override
                 public void onClose(Status status, Metadata trailers) {
-                    afterwards.run();
+                    afterCall.run();
                     super.onClose(Status.UNAVAILABLE.withDescription("the server crashed"), new Metadata());
                 }
             }, headers);

@@ -150,8 +150,8 @@ public final class InProcessCluster implements AutoCloseable {
      * @param wait how long a replica must be missing before the master repairs it; zero disables repair
      */
     static Maintenance repairAfter(Duration wait) {
-        Maintenance usual = Maintenance.DEFAULT;
-        return new Maintenance(usual.garbageThreshold(), usual.parallelVacuumsPerServer(), usual.scripts(), usual.sleepMinutes(),
+        Maintenance defaults = Maintenance.DEFAULT;
+        return new Maintenance(defaults.garbageThreshold(), defaults.parallelVacuumsPerServer(), defaults.scripts(), defaults.sleepMinutes(),
                 new RepairSettings(wait, 0, 1), EncodingSettings.OFF);
     }
 
@@ -176,7 +176,7 @@ public final class InProcessCluster implements AutoCloseable {
         Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity()).withoutLocalVolumes()).server();
         filer = started;
         files = cluster.files();
-        Await.until("the filer has registered with the master", Await.LONGEST, () -> shell("fs.pwd; fs.ls /").done());
+        Await.until("the filer has registered with the master", Await.MAX_TIMEOUT, () -> shell("fs.pwd; fs.ls /").succeeded());
         return started;
     }
 
@@ -234,14 +234,14 @@ public final class InProcessCluster implements AutoCloseable {
         for (Node server : servers) {
             if (!server.isRunning()) server.start();
         }
-        Await.until("all volume servers have registered", Await.LONGEST, () -> topology().getDataCenterInfosList().stream()
+        Await.until("all volume servers have registered", Await.MAX_TIMEOUT, () -> topology().getDataCenterInfosList().stream()
                 .flatMap(center -> center.getRackInfosList().stream()).mapToInt(RackInfo::getDataNodeInfosCount).sum() == servers.size());
     }
 
     /** Result of running a shell command line. */
-    public record Ended(boolean done, String out, String err) {}
+    public record ShellResult(boolean succeeded, String out, String err) {}
 
-    public Ended shell(String line) throws IOException, InterruptedException {
+    public ShellResult shell(String line) throws IOException, InterruptedException {
         return shell(line, new ByteArrayOutputStream());
     }
 
@@ -250,7 +250,7 @@ public final class InProcessCluster implements AutoCloseable {
      *
      * @param out receives the output while the command runs
      */
-    Ended shell(String line, ByteArrayOutputStream out) throws IOException, InterruptedException {
+    ShellResult shell(String line, ByteArrayOutputStream out) throws IOException, InterruptedException {
         return shell(line, out, Map.of());
     }
 
@@ -259,10 +259,10 @@ public final class InProcessCluster implements AutoCloseable {
      *
      * @param environment {@code notification.toml} settings, such as {@code WEED_NOTIFICATION_WEBHOOK_ENABLED}
      */
-    Ended shell(String line, ByteArrayOutputStream out, Map<String, String> environment) throws IOException, InterruptedException {
+    ShellResult shell(String line, ByteArrayOutputStream out, Map<String, String> environment) throws IOException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
-            boolean done = new Shell(
+            boolean succeeded = new Shell(
                     new ShellOptions(List.of(master.address()), Optional.empty(), "", Duration.ofSeconds(30), ClientTls.NONE,
                             () -> Configuration.of(environment)),
                     new ShellContext(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)), new PrintStream(out, true),
@@ -270,7 +270,7 @@ public final class InProcessCluster implements AutoCloseable {
                             new ProgressScreen(new PrintStream(OutputStream.nullOutputStream()), () -> false, Ticker.system()),
                             new SecureRandom(), InstantSource.system()),
                     channels).run();
-            return new Ended(done, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+            return new ShellResult(succeeded, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         }
     }
 

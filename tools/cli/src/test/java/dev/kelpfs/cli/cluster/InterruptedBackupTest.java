@@ -3,8 +3,8 @@ package dev.kelpfs.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.cluster.BackupDirectory.Saved;
-import dev.kelpfs.cli.cluster.FaultyCalls.Death;
-import dev.kelpfs.cli.cluster.SavedNames.Revision;
+import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
+import dev.kelpfs.cli.cluster.SavedMetadata.Revision;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class InterruptedBackupTest {
     /** Exceeds the number of calls in a complete run. */
-    private static final int MOST_CALLS = 500;
+    private static final int MAX_CALLS = 500;
 
     @Test
-    void theLastBackupStaysWhole(TestDirectory directory, TestDirectory data) throws Exception {
+    void previousBackupStaysIntact(TestDirectory directory, TestDirectory data) throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
         try (InProcessCluster cluster = new InProcessCluster(data, InProcessCluster.NO_REPAIR)) {
             InProcessCluster.Node server = cluster.startServer("data", "r1");
@@ -46,16 +46,16 @@ class InterruptedBackupTest {
                 Set<String> before = Set.of("/appended", "/stays", "/vacuumed");
                 Set<String> after = Set.of("/appended", "/new", "/stays", "/vacuumed");
                 int runs = 0;
-                int deadAt = 1;
-                while (!saveUntilCall(deadAt, backup, cluster, filer)) {
-                    assertThat(deadAt).as("call at which the backup crashes").isLessThan(MOST_CALLS);
+                int crashAt = 1;
+                while (!saveUntilCall(crashAt, backup, cluster, filer)) {
+                    assertThat(crashAt).as("call at which the backup crashes").isLessThan(MAX_CALLS);
                     try (SavedCluster saved = backup.open(cluster.channels())) {
                         saved.rollBack();
                         // If the crash comes at the very end, the new backup is already complete.
-                        assertThat(names(saved)).as("after call " + deadAt).isIn(before, after);
+                        assertThat(names(saved)).as("after call " + crashAt).isIn(before, after);
                     }
                     runs++;
-                    deadAt += 8;
+                    crashAt += 8;
                 }
                 // Each volume takes a few calls, and the master may have created only one volume per collection so far.
                 assertThat(runs).isGreaterThan(1);
@@ -64,17 +64,17 @@ class InterruptedBackupTest {
                     assertThat(names(saved)).isEqualTo(after);
                     assertThat(saved.volumes().volumes()).hasSizeGreaterThan(2);
                 }
-                deletedVolumesLeave(backup, cluster, filer);
+                assertDeletedVolumesAreDropped(backup, cluster, filer);
             }
         }
     }
 
-    private static void deletedVolumesLeave(BackupDirectory backup, InProcessCluster cluster, FilerClient filer) throws Exception {
+    private static void assertDeletedVolumesAreDropped(BackupDirectory backup, InProcessCluster cluster, FilerClient filer) throws Exception {
         for (String name : List.of("vacuumed", "stays")) {
             filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName(name).setIsDeleteData(true).build());
         }
-        InProcessCluster.Ended deleted = cluster.shell("lock; collection.delete -collection=v -apply; unlock");
-        assertThat(deleted.done()).as(deleted.err()).isTrue();
+        InProcessCluster.ShellResult deleted = cluster.shell("lock; collection.delete -collection=v -apply; unlock");
+        assertThat(deleted.succeeded()).as(deleted.err()).isTrue();
         Saved last = backup.save(cluster, filer);
         assertThat(last.report().isComplete()).as(last.problems().toString()).isTrue();
         try (SavedCluster saved = backup.open(cluster.channels())) {
@@ -84,19 +84,19 @@ class InterruptedBackupTest {
     }
 
     @Test
-    void aFileThatIsReplacedAndRenamedMeanwhileIsSaved(TestDirectory directory, TestDirectory data) throws Exception {
+    void savesFileOverwrittenAndRenamedDuringBackup(TestDirectory directory, TestDirectory data) throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
         try (InProcessCluster cluster = new InProcessCluster(data, InProcessCluster.NO_REPAIR)) {
             InProcessCluster.Node server = cluster.startServer("data", "r1");
             try (FilerClient filer = BackupDirectory.connect(cluster); SavedCluster saved = backup.open(cluster.channels())) {
                 store(filer, "/f", "");
                 store(filer, "/other", "");
-                Set<Long> volumes = saved.names().save(filer, () -> { }).volumes();
+                Set<Long> volumes = saved.metadata().save(filer, () -> { }).volumes();
                 replace(filer, "/f", "");
                 filer.rename("/f", "/moved");
                 filer.rename("/moved", "/twice");
                 update(saved, volumes, server);
-                Revision revision = saved.names().revise(filer, volumes);
+                Revision revision = saved.metadata().revise(filer, volumes);
                 assertThat(revision.lost()).isEmpty();
                 update(saved, revision.newVolumes(), server);
                 saved.complete();
@@ -112,7 +112,7 @@ class InterruptedBackupTest {
     /** Returns the paths of all saved files, asserting that each one's data is in the backup. */
     private static Set<String> names(SavedCluster saved) throws IOException {
         Set<String> names = new TreeSet<>();
-        saved.names().read(record -> {
+        saved.metadata().read(record -> {
             String path = EntryWalk.join(record.getDir(), record.getEntry().getName());
             if (record.getEntry().getChunksCount() == 0) return;
             assertThat(saved.hasAll(record.getEntry().getChunksList())).as("data of " + path).isTrue();
@@ -147,15 +147,15 @@ class InterruptedBackupTest {
      */
     private static boolean saveUntilCall(int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer)
             throws IOException {
-        try (FaultyCalls calls = new FaultyCalls(cluster, number, Death.CLIENT_DURING)) {
+        try (FaultyCalls calls = new FaultyCalls(cluster, number, CrashPoint.CLIENT_DURING)) {
             try {
                 backup.save(cluster, filer, calls.channels(), problem -> {
                     throw new IllegalStateException(problem);
                 });
-            } catch (IOException | IllegalStateException died) {
-                if (!calls.hasStruck()) throw died;
+            } catch (IOException | IllegalStateException crash) {
+                if (!calls.hasTriggered()) throw crash;
             }
-            return !calls.hasStruck();
+            return !calls.hasTriggered();
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kelpfs.cli.cluster.FaultyCalls.Death;
+import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
@@ -64,7 +64,7 @@ class InterruptedEncodingTest {
 
     private enum Operation { ENCODE, BALANCE, REBUILD, DECODE }
 
-    private record Case(Operation operation, int call, Death death) {}
+    private record Case(Operation operation, int call, CrashPoint crashPoint) {}
 
     /** An operation on a volume, run through the given context. */
     private interface Work {
@@ -72,16 +72,16 @@ class InterruptedEncodingTest {
     }
 
     @Test
-    void filesStayReadableWhoeverDies(TestDirectory directory) throws Exception {
+    void filesStayReadableAfterAnyCrash(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("InterruptedEncodingTest");
         try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
             for (int i = 0; i < SERVERS; i++) cluster.startServer("v" + i, "rack");
-            Scene scene = new Scene(cluster, seed);
-            Map<Operation, Integer> calls = scene.run(new Case(Operation.ENCODE, NEVER, Death.CLIENT_BEFORE));
+            Scenario scenario = new Scenario(cluster, seed);
+            Map<Operation, Integer> calls = scenario.run(new Case(Operation.ENCODE, NEVER, CrashPoint.CLIENT_BEFORE));
             List<Case> cases = new ArrayList<>();
             calls.forEach((operation, count) -> {
                 for (int call = 1; call <= count; call++) {
-                    for (Death death : Death.values()) cases.add(new Case(operation, call, death));
+                    for (CrashPoint crashPoint : CrashPoint.values()) cases.add(new Case(operation, call, crashPoint));
                 }
             });
             assertThat(cases).hasSizeGreaterThan(100);
@@ -89,7 +89,7 @@ class InterruptedEncodingTest {
             long rounds = Long.getLong(SeededRounds.ROUNDS_PROPERTY, CASES);
             for (Case chosen : cases.stream().limit(rounds).toList()) {
                 try {
-                    scene.run(chosen);
+                    scenario.run(chosen);
                 } catch (Exception | AssertionError failed) {
                     throw new AssertionError(chosen + " of seed " + seed + ": " + failed.getMessage(), failed);
                 }
@@ -98,14 +98,14 @@ class InterruptedEncodingTest {
     }
 
     /** A volume that repeatedly is encoded, loses shards, and is rebuilt and decoded. */
-    private static final class Scene {
+    private static final class Scenario {
         private final InProcessCluster cluster;
         private final StoredFiles files;
         private final VolumeId id;
         private final Random random;
         private int next = FILES;
 
-        Scene(InProcessCluster cluster, Seed seed) throws Exception {
+        Scenario(InProcessCluster cluster, Seed seed) throws Exception {
             this.cluster = cluster;
             this.files = StoredFiles.store(cluster, FILES, "001", "");
             this.id = VolumeId.parse(files.volume());
@@ -133,30 +133,30 @@ class InterruptedEncodingTest {
             Map<Operation, Integer> calls = new EnumMap<>(Operation.class);
             calls.put(Operation.ENCODE, interrupted(Operation.ENCODE, chosen, this::encode));
             complete("encoded", this::encode, () -> {
-                VolumeShards coded = view().coded().get(id);
-                return coded != null && coded.missing() == 0 && !view().plain().containsKey(id);
+                VolumeShards ecVolume = view().ecVolumes().get(id);
+                return ecVolume != null && ecVolume.missing() == 0 && !view().plain().containsKey(id);
             });
             assertThat(files.onDisk("\\.dat")).isEmpty();
-            eachShardOnce();
+            balanceAndAssertNoDuplicates();
 
             if (chosen.call == NEVER) loseLockDuringMove();
             crowdShards();
             calls.put(Operation.BALANCE, interrupted(Operation.BALANCE, chosen, this::balance));
-            eachShardOnce();
+            balanceAndAssertNoDuplicates();
             files.awaitAsStored("once balanced");
             files.delete(cluster.servers().get(random.nextInt(SERVERS)).address(), files.first());
 
             loseShards();
             calls.put(Operation.REBUILD, interrupted(Operation.REBUILD, chosen, this::rebuild));
-            complete("rebuilt", this::rebuild, () -> view().coded().get(id).missing() == 0);
-            eachShardOnce();
+            complete("rebuilt", this::rebuild, () -> view().ecVolumes().get(id).missing() == 0);
+            balanceAndAssertNoDuplicates();
 
             calls.put(Operation.DECODE, interrupted(Operation.DECODE, chosen, this::decode));
-            complete("decoded", this::decode, () -> !view().coded().containsKey(id) && view().plain().containsKey(id)
+            complete("decoded", this::decode, () -> !view().ecVolumes().containsKey(id) && view().plain().containsKey(id)
                     && files.onDisk("\\.ec.*").isEmpty());
             assertThat(files.onDisk("\\.dat")).hasSize(1);
             markWritable();
-            restoreCopy();
+            restoreReplica();
             files.post(holder(), files.freshId(next++), new byte[] {1, (byte) next});
             return calls;
         }
@@ -173,7 +173,7 @@ class InterruptedEncodingTest {
 
         private void rebuild(EcContext context) throws StepFailedException, InterruptedException {
             EcCluster now = view();
-            new ShardRebuild(context).rebuild(now, now.coded().get(id));
+            new ShardRebuild(context).rebuild(now, now.ecVolumes().get(id));
         }
 
         private void decode(EcContext context) throws StepFailedException, InterruptedException {
@@ -182,20 +182,20 @@ class InterruptedEncodingTest {
 
         private int interrupted(Operation operation, Case chosen, Work work) throws Exception {
             int at = operation == chosen.operation ? chosen.call : NEVER;
-            try (FaultyCalls calls = new FaultyCalls(cluster, at, chosen.death)) {
+            try (FaultyCalls calls = new FaultyCalls(cluster, at, chosen.crashPoint)) {
                 try {
                     work.run(context(calls.channels()));
                 } catch (StepFailedException expected) {
-                    if (!calls.hasStruck()) throw expected;
+                    if (!calls.hasTriggered()) throw expected;
                 }
                 cluster.startStopped();
-                if (calls.hasStruck()) files.awaitAsStored("after " + chosen);
+                if (calls.hasTriggered()) files.awaitAsStored("after " + chosen);
                 return calls.count();
             }
         }
 
         private void complete(String what, Work work, Callable<Boolean> done) throws Exception {
-            Await.until("the volume is " + what, Await.LONGEST, () -> {
+            Await.until("the volume is " + what, Await.MAX_TIMEOUT, () -> {
                 if (done.call()) return true;
                 work.run(context(cluster.channels()));
                 return done.call();
@@ -207,16 +207,16 @@ class InterruptedEncodingTest {
          * Rebalances, which removes duplicate shards and spreads out crowded ones, and asserts that each shard exists
          * exactly once.
          */
-        private void eachShardOnce() throws Exception {
+        private void balanceAndAssertNoDuplicates() throws Exception {
             balance(context(cluster.channels()));
             assertThat(files.onDisk("\\.ec[0-9]+")).extracting(Path::getFileName)
                     .hasSize(ShardRatio.DEFAULT.total()).doesNotHaveDuplicates();
-            assertThat(view().coded().get(id).shards().values()).allMatch(shards -> Integer.bitCount(shards) <= LOST);
+            assertThat(view().ecVolumes().get(id).shards().values()).allMatch(shards -> Integer.bitCount(shards) <= LOST);
         }
 
         /** Moves all shards of one server to another, leaving duplicates on both. */
         private void crowdShards() throws Exception {
-            Map<ServerAddress, Integer> shards = view().coded().get(id).shards();
+            Map<ServerAddress, Integer> shards = view().ecVolumes().get(id).shards();
             List<ServerAddress> holders = new ArrayList<>(shards.keySet());
             Collections.shuffle(holders, random);
             ServerAddress from = holders.getFirst();
@@ -228,8 +228,8 @@ class InterruptedEncodingTest {
                     .setSourceDataNode(from.toString()).build());
             stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(moved).build());
             removeShards(from, moved.subList(1, moved.size()));
-            Await.until("the master has the new shard locations", Await.LONGEST, () -> {
-                Map<ServerAddress, Integer> now = view().coded().get(id).shards();
+            Await.until("the master has the new shard locations", Await.MAX_TIMEOUT, () -> {
+                Map<ServerAddress, Integer> now = view().ecVolumes().get(id).shards();
                 return Integer.bitCount(now.get(from)) == 1
                         && Integer.bitCount(now.get(to)) == Integer.bitCount(shards.get(to)) + moved.size();
             });
@@ -237,7 +237,7 @@ class InterruptedEncodingTest {
 
         /** The new lock holder may delete the shard's new copy, so the old one must be kept. */
         private void loseLockDuringMove() throws Exception {
-            VolumeShards volume = view().coded().get(id);
+            VolumeShards volume = view().ecVolumes().get(id);
             List<ServerAddress> holders = List.copyOf(volume.shards().keySet());
             int shard = Integer.numberOfTrailingZeros(volume.on(holders.getFirst()));
             ShardPlacement.Move move = new ShardPlacement.Move(shard, holders.getFirst(), holders.getLast());
@@ -247,7 +247,7 @@ class InterruptedEncodingTest {
             assertThatThrownBy(() -> new ShardBalancing(losing).apply(
                     new ShardBalance.Steps(volume, List.of(), Map.of(), List.of(move)))).hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.ec[0-9]+")).hasSize(ShardRatio.DEFAULT.total() + 1);
-            eachShardOnce();
+            balanceAndAssertNoDuplicates();
         }
 
         private void loseShards() throws InterruptedException {
@@ -255,9 +255,9 @@ class InterruptedEncodingTest {
             for (int shard = 0; shard < ShardRatio.DEFAULT.total(); shard++) shards.add(shard);
             Collections.shuffle(shards, random);
             List<Integer> lost = shards.subList(0, LOST);
-            for (ServerAddress server : view().coded().get(id).shards().keySet()) removeShards(server, lost);
-            Await.until("the master detects the missing shards", Await.LONGEST,
-                    () -> Integer.bitCount(view().coded().get(id).missing()) == LOST);
+            for (ServerAddress server : view().ecVolumes().get(id).shards().keySet()) removeShards(server, lost);
+            Await.until("the master detects the missing shards", Await.MAX_TIMEOUT,
+                    () -> Integer.bitCount(view().ecVolumes().get(id).missing()) == LOST);
         }
 
         private void removeShards(ServerAddress server, List<Integer> shards) {
@@ -274,9 +274,9 @@ class InterruptedEncodingTest {
         }
 
         /** Restores the second replica. A decoded volume has only one, and needs both to accept writes. */
-        private void restoreCopy() throws Exception {
+        private void restoreReplica() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
-            Await.until("there are two replicas", Await.LONGEST, () -> {
+            Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
                 ClusterView now = ClusterView.of(cluster.topology(), Set.of());
                 for (VolumeStep step : RepairPlanner.plan(now, volume -> volume.id().equals(id))) runner.run(step, () -> true, _ -> { });
                 return view().plain().get(id).size() == 2;

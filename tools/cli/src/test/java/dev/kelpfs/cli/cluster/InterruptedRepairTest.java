@@ -3,7 +3,7 @@ package dev.kelpfs.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kelpfs.cli.cluster.FaultyCalls.Death;
+import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
@@ -11,7 +11,7 @@ import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
-import dev.kelpfs.repair.step.CopyReconciler;
+import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.StepRunner;
 import dev.kelpfs.testkit.Await;
@@ -45,27 +45,27 @@ class InterruptedRepairTest {
 
     private enum Operation { RESTORE, MOVE }
 
-    private record Case(Operation operation, int call, Death death) {}
+    private record Case(Operation operation, int call, CrashPoint crashPoint) {}
 
     @Test
-    void twoEqualCopiesAreLeftWhoeverDies(TestDirectory directory) throws Exception {
+    void convergesOnTwoReplicasAfterAnyCrash(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("InterruptedRepairTest");
         try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
             for (int i = 0; i < SERVERS; i++) cluster.startServer("v" + i, "rack");
-            Scene scene = new Scene(cluster);
-            Map<Operation, Integer> calls = scene.run(new Case(Operation.MOVE, 0, Death.CLIENT_BEFORE));
-            scene.loseLockDuringMove();
+            Scenario scenario = new Scenario(cluster);
+            Map<Operation, Integer> calls = scenario.run(new Case(Operation.MOVE, 0, CrashPoint.CLIENT_BEFORE));
+            scenario.loseLockDuringMove();
             List<Case> cases = new ArrayList<>();
             calls.forEach((operation, count) -> {
                 for (int call = 1; call <= count; call++) {
-                    for (Death death : Death.values()) cases.add(new Case(operation, call, death));
+                    for (CrashPoint crashPoint : CrashPoint.values()) cases.add(new Case(operation, call, crashPoint));
                 }
             });
             assertThat(cases).hasSizeGreaterThan(20);
             Collections.shuffle(cases, new Random(seed.value()));
             for (Case chosen : cases.stream().limit(Long.getLong(SeededRounds.ROUNDS_PROPERTY, CASES)).toList()) {
                 try {
-                    scene.run(chosen);
+                    scenario.run(chosen);
                 } catch (Exception | AssertionError failed) {
                     throw new AssertionError(chosen + " of seed " + seed + ": " + failed.getMessage(), failed);
                 }
@@ -74,13 +74,13 @@ class InterruptedRepairTest {
     }
 
     /** A volume that repeatedly loses a replica and is moved. */
-    private static final class Scene {
+    private static final class Scenario {
         private final InProcessCluster cluster;
         private final StoredFiles files;
         private final VolumeId id;
         private int next = FILES;
 
-        Scene(InProcessCluster cluster) throws Exception {
+        Scenario(InProcessCluster cluster) throws Exception {
             this.cluster = cluster;
             this.files = StoredFiles.store(cluster, FILES, "001", "");
             this.id = VolumeId.parse(files.volume());
@@ -103,7 +103,7 @@ class InterruptedRepairTest {
             Map<Operation, Integer> calls = new EnumMap<>(Operation.class);
             VolumeServerGrpc.newBlockingStub(cluster.channels().to(volume().servers().getFirst().address()))
                     .volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(id.bits()).build());
-            VolumeStep restore = Await.value("the missing replica is detected", Await.LONGEST, () -> plan().stream().findFirst());
+            VolumeStep restore = Await.value("the missing replica is detected", Await.MAX_TIMEOUT, () -> plan().stream().findFirst());
             calls.put(Operation.RESTORE, interrupted(Operation.RESTORE, chosen, restore));
             complete();
 
@@ -116,10 +116,10 @@ class InterruptedRepairTest {
 
         private VolumeStep move() {
             ReplicatedVolume volume = volume();
-            VolumeReplica copy = volume.replicas().getFirst();
+            VolumeReplica replica = volume.replicas().getFirst();
             StorageServer free = ClusterView.of(cluster.topology(), Set.of()).servers().stream()
                     .filter(server -> !volume.isOn(server)).findFirst().orElseThrow();
-            return new VolumeStep.Move(volume, copy, free, "test");
+            return new VolumeStep.Move(volume, replica, free, "test");
         }
 
         /** The new lock holder may delete one of the replicas, so the move must not delete the other. */
@@ -133,14 +133,14 @@ class InterruptedRepairTest {
 
         private int interrupted(Operation operation, Case chosen, VolumeStep step) throws Exception {
             int at = operation == chosen.operation ? chosen.call : 0;
-            try (FaultyCalls calls = new FaultyCalls(cluster, at, chosen.death)) {
+            try (FaultyCalls calls = new FaultyCalls(cluster, at, chosen.crashPoint)) {
                 try {
                     new StepRunner(calls.channels(), cluster.random(), 0).run(step, () -> true, _ -> { });
                 } catch (StepFailedException expected) {
-                    if (!calls.hasStruck()) throw expected;
+                    if (!calls.hasTriggered()) throw expected;
                 }
                 cluster.startStopped();
-                if (calls.hasStruck()) files.awaitAsStored("after " + chosen);
+                if (calls.hasTriggered()) files.awaitAsStored("after " + chosen);
                 return calls.count();
             }
         }
@@ -148,7 +148,7 @@ class InterruptedRepairTest {
         /** Repeats repairs until there is nothing left to do, as an administrator would. */
         private void complete() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
-            Await.until("there are two replicas", Await.LONGEST, () -> {
+            Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
                 for (VolumeStep step : plan()) runner.run(step, () -> true, _ -> { });
                 return volume().replicas().size() == 2 && plan().isEmpty();
             });
@@ -157,8 +157,8 @@ class InterruptedRepairTest {
                 VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.address()))
                         .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build());
             }
-            CopyReconciler.Result result = new CopyReconciler(cluster.channels(), cluster.random()).reconcile(
-                    id, volume().servers().stream().map(StorageServer::address).toList(), CopyReconciler.Mode.COMPARE);
+            ReplicaReconciler.Result result = new ReplicaReconciler(cluster.channels(), cluster.random()).reconcile(
+                    id, volume().servers().stream().map(StorageServer::address).toList(), ReplicaReconciler.Mode.COMPARE);
             assertThat(result.equal()).as(result.text()).isTrue();
             files.awaitAsStored("once repaired");
         }

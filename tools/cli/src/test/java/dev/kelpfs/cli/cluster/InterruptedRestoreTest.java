@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.cluster.BackupDirectory.Saved;
-import dev.kelpfs.cli.cluster.FaultyCalls.Death;
+import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.testkit.TestDirectories;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class InterruptedRestoreTest {
     private static final int FILES = 6;
     /** Exceeds the number of calls in a complete run. */
-    private static final int MOST_CALLS = 500;
+    private static final int MAX_CALLS = 500;
 
     @Test
-    void eachRunGoesOnWhereTheLastOneEnded(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void eachRunResumesPreviousOne(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
         try (InProcessCluster old = new InProcessCluster(first); InProcessCluster next = new InProcessCluster(second)) {
             old.startServer("data", "r1");
@@ -36,11 +36,11 @@ class InterruptedRestoreTest {
                 store(from, "/saved/last/file", "");
                 save(backup, old, from);
                 int runs = 0;
-                int deadAt = 1;
-                while (!restoreUntilCall(deadAt, backup, next, to)) {
-                    assertThat(deadAt).as("call at which the restore crashes").isLessThan(MOST_CALLS);
+                int crashAt = 1;
+                while (!restoreUntilCall(crashAt, backup, next, to)) {
+                    assertThat(crashAt).as("call at which the restore crashes").isLessThan(MAX_CALLS);
                     runs++;
-                    deadAt += 3;
+                    crashAt += 3;
                 }
                 assertThat(runs).isGreaterThan(3);
                 for (int i = 0; i < FILES; i++) assertThat(content(to, "/saved/" + i)).isEqualTo("content of /saved/" + i);
@@ -55,7 +55,7 @@ class InterruptedRestoreTest {
 
     /** A second run must not overwrite entries that the first run restored and users have since changed. */
     @Test
-    void aNameThatIsRefusedCanBeRestoredLater(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void rejectedEntryCanBeRestoredLater(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
         try (InProcessCluster old = new InProcessCluster(first); InProcessCluster next = new InProcessCluster(second)) {
             old.startServer("data", "r1");
@@ -115,12 +115,12 @@ class InterruptedRestoreTest {
      */
     private static boolean restoreUntilCall(int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer)
             throws IOException {
-        try (FaultyCalls calls = new FaultyCalls(cluster, number, Death.CLIENT_DURING)) {
+        try (FaultyCalls calls = new FaultyCalls(cluster, number, CrashPoint.CLIENT_DURING)) {
             try {
                 return backup.restore(cluster, filer, calls.channels());
-            } catch (IOException died) {
-                if (calls.hasStruck()) return false;
-                throw died;
+            } catch (IOException crash) {
+                if (calls.hasTriggered()) return false;
+                throw crash;
             }
         }
     }

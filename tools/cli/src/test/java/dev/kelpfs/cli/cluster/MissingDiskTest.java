@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class MissingDiskTest {
     @Test
-    void itsFilesAreMissedNotForgotten(TestDirectory directory) throws Exception {
+    void reportsVolumesAsMissingUntilForgotten(TestDirectory directory) throws Exception {
         QuotaDisk disk = new QuotaDisk();
         try (InProcessCluster cluster = new InProcessCluster(directory, disk)) {
             InProcessCluster.Node server = cluster.startServer("disk", "rack");
@@ -40,7 +40,7 @@ class MissingDiskTest {
                 Files.createDirectory(server.data());
                 server.start();
 
-                Await.until("the check reports the server and its missing volumes", Await.LONGEST, () -> cluster.shell("cluster.check").out()
+                Await.until("the check reports the server and its missing volumes", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.check").out()
                         .contains("volume server " + server.address() + " has been missing volume"));
                 cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
                 assertThat(filer.find("/kept")).as("its data may come back").isPresent();
@@ -49,8 +49,8 @@ class MissingDiskTest {
                 Files.move(server.data(), directory.resolve("empty"));
                 Files.move(elsewhere, server.data());
                 server.start();
-                Await.until("the file can be read again", Await.LONGEST, () -> isReadable(filer, content.length));
-                Await.until("nothing is missing", Await.LONGEST, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
+                Await.until("the file can be read again", Await.MAX_TIMEOUT, () -> isReadable(filer, content.length));
+                Await.until("nothing is missing", Await.MAX_TIMEOUT, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
 
                 // This time the disk is lost permanently.
                 server.stop();
@@ -59,33 +59,33 @@ class MissingDiskTest {
                 server.start();
                 // Wait first: otherwise the volumes from the first outage may still be recorded and would be forgotten
                 // instead.
-                Await.until("the check reports the missing volumes again", Await.LONGEST, () -> cluster.shell("cluster.check").out()
+                Await.until("the check reports the missing volumes again", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.check").out()
                         .contains("volume server " + server.address() + " has been missing volume"));
-                Await.until("the missing volumes are forgotten", Await.LONGEST, () -> cluster.shell("cluster.forget -missing -node=" + server.address())
+                Await.until("the missing volumes are forgotten", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.forget -missing -node=" + server.address())
                         .out().matches("[1-9]\\d* missing volumes? of \\S+ forgotten\n"));
-                InProcessCluster.Ended checked = cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
+                InProcessCluster.ShellResult checked = cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
                 assertThat(filer.find("/kept")).as(checked.out() + checked.err()).isEmpty();
-                aFullDiskGetsNoMore(cluster, filer, disk, server.data());
+                assertFullDiskGetsNoWrites(cluster, filer, disk, server.data());
             }
         }
     }
 
     /** Regression test: the full server rejected writes, but the master kept assigning files to it. */
-    private static void aFullDiskGetsNoMore(InProcessCluster cluster, FilerClient filer, QuotaDisk disk, Path full) throws Exception {
+    private static void assertFullDiskGetsNoWrites(InProcessCluster cluster, FilerClient filer, QuotaDisk disk, Path full) throws Exception {
         cluster.startServer("other", "rack");
         disk.full = full;
-        Await.until("all files go to the server with free space", Await.LONGEST, () -> {
-            int refused = disk.refused.get();
+        Await.until("all files go to the server with free space", Await.MAX_TIMEOUT, () -> {
+            int rejected = disk.rejected.get();
             for (int i = 0; i < 20; i++) {
                 filer.data().store("/more/" + i, new ByteArrayInputStream(new byte[10]), Entry.getDefaultInstance());
             }
-            return refused > 0 && disk.refused.get() == refused;
+            return rejected > 0 && disk.rejected.get() == rejected;
         });
     }
 
     /** A disk on which one directory is out of space even though free space is reported, as with quotas. */
     private static final class QuotaDisk extends ForwardingDisk {
-        private final AtomicInteger refused = new AtomicInteger();
+        private final AtomicInteger rejected = new AtomicInteger();
         private volatile Path full = Path.of("none");
 
         QuotaDisk() {
@@ -98,7 +98,7 @@ class MissingDiskTest {
                 @Override
                 public void write(ByteBuffer[] sources, long offset) throws IOException {
                     if (path.startsWith(full)) {
-                        refused.incrementAndGet();
+                        rejected.incrementAndGet();
                         throw new DiskFullException(path);
                     }
                     super.write(sources, offset);

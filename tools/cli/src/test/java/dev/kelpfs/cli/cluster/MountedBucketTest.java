@@ -38,25 +38,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(TestDirectories.class)
 class MountedBucketTest {
-    private static final Duration APART = Duration.ofHours(1);
+    private static final Duration TIME_OFFSET = Duration.ofHours(1);
 
     @Test
-    void contentSurvivesAllWaysOutOfTheMountedDirectory(TestDirectory directory) throws Exception {
-        try (UnsteadyStorage storage = new UnsteadyStorage("moved", bytes("moved"));
+    void contentSurvivesLeavingMountedDirectory(TestDirectory directory) throws Exception {
+        try (FlakyStorage storage = new FlakyStorage("moved", bytes("moved"));
                 InProcessCluster cluster = new InProcessCluster(directory)) {
-            storage.beSteady();
+            storage.disableFaults();
             for (String key : "dir/below dir/deep/er linked renamed read deleted ours theirs vanishes".split(" ")) {
-                storage.store(key, bytes(key), Instant.now().minus(APART));
+                storage.store(key, bytes(key), Instant.now().minus(TIME_OFFSET));
             }
             cluster.startServer("data", "r1");
             try (FilerClient filer = BackupDirectory.connect(cluster)) {
-                done(cluster, "remote.configure -name=c -s3.endpoint=" + storage.endpoint() + "; remote.mount -dir=/near -remote=c/b");
+                runOk(cluster, "remote.configure -name=c -s3.endpoint=" + storage.endpoint() + "; remote.mount -dir=/near -remote=c/b");
                 assertThat(cluster.shell("remote.configure -name=c -delete").err()).contains("is still mounted at /near");
-                done(cluster, "remote.cache -dir=/near -include=read; remote.cache -dir=/near -include=vanishes");
-                bothSidesChange(filer, storage);
+                runOk(cluster, "remote.cache -dir=/near -include=read; remote.cache -dir=/near -include=vanishes");
+                changeBothSides(filer, storage);
                 try (WriteBack writing = WriteBack.start(
                         filer, "/near", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
-                    Await.until("the first copy is done, " + writing, Await.LONGEST,
+                    Await.until("the first copy is done, " + writing, Await.MAX_TIMEOUT,
                             () -> storage.has("ours", bytes("changed here later")));
                     link(filer, "linked", "/album/link");
                     filer.rename("/near/moved", "/album/moved");
@@ -65,9 +65,9 @@ class MountedBucketTest {
                     filer.rename("/near/read", "/album/read");
                     delete(filer, "linked");
                     delete(filer, "deleted");
-                    Await.until("the remote holds only objects that are still mounted or may be needed, " + storage.keys(), Await.LONGEST,
+                    Await.until("the remote holds only objects that are still mounted or may be needed, " + storage.keys(), Await.MAX_TIMEOUT,
                             () -> storage.keys().equals(Set.of("linked", "other", "ours", "theirs", "vanishes")));
-                    Await.until("the newer remote change wins", Await.LONGEST,
+                    Await.until("the newer remote change wins", Await.MAX_TIMEOUT,
                             () -> content(filer, "/near/theirs").equals("replaced there later"));
                 }
                 for (String name : new String[] {"moved", "dir/below", "dir/deep/er", "read"}) {
@@ -76,79 +76,79 @@ class MountedBucketTest {
                 }
                 assertThat(content(filer, "/album/link")).isEqualTo("linked");
                 assertThat(content(filer, "/near/other")).isEqualTo("renamed");
-                theBucketIsUpdatedOnce(cluster, filer, storage);
-                whatTheStorageHasLostStaysHere(cluster, filer, storage);
-                allBucketsAreMountedAtOnce(cluster, filer);
-                theStorageHasTheLatestVersions(cluster, filer, storage);
+                assertOneOffSync(cluster, filer, storage);
+                assertKeepsContentLostRemotely(cluster, filer, storage);
+                assertMountsAllBuckets(cluster, filer);
+                assertRemoteHasLatestVersions(cluster, filer, storage);
             }
         }
     }
 
     /** Changes both sides while write-back is not running. */
-    private static void bothSidesChange(FilerClient filer, UnsteadyStorage storage) throws Exception {
+    private static void changeBothSides(FilerClient filer, FlakyStorage storage) throws Exception {
         store(filer, "/near/ours", "changed here later");
-        storage.store("ours", bytes("replaced there earlier"), Instant.now().minus(APART));
+        storage.store("ours", bytes("replaced there earlier"), Instant.now().minus(TIME_OFFSET));
         store(filer, "/near/theirs", "changed here earlier");
-        storage.store("theirs", bytes("replaced there later"), Instant.now().plus(APART));
+        storage.store("theirs", bytes("replaced there later"), Instant.now().plus(TIME_OFFSET));
     }
 
     /** Tests one-off updates of the bucket while write-back is not running. */
-    private static void theBucketIsUpdatedOnce(InProcessCluster cluster, FilerClient filer, UnsteadyStorage storage) throws Exception {
+    private static void assertOneOffSync(InProcessCluster cluster, FilerClient filer, FlakyStorage storage) throws Exception {
         storage.store("unread", bytes("unread"));
-        done(cluster, "remote.meta.sync -dir=/near; fs.mv /near/unread /album");
+        runOk(cluster, "remote.meta.sync -dir=/near; fs.mv /near/unread /album");
         storage.store("of others", bytes("of others"));
         store(filer, "/near/new/file", "new");
         store(filer, "/near/new/draft.tmp", "new");
         assertThat(cluster.shell("remote.copy.local -dir=/near -exclude=*.tmp -delete -dryRun").out())
                 .contains("COPY: /near/new/file\n", "DELETE: /near/of others\n").doesNotContain("draft", "/near/ours");
         assertThat(storage.keys()).contains("of others").doesNotContain("new/file");
-        done(cluster, "remote.copy.local -dir=/near -exclude=*.tmp -delete");
+        runOk(cluster, "remote.copy.local -dir=/near -exclude=*.tmp -delete");
         assertThat(storage.has("new/file", bytes("new"))).isTrue();
         assertThat(storage.keys()).doesNotContain("of others", "new/draft.tmp").contains("ours", "theirs", "other", "unread");
         assertThat(content(filer, "/album/unread")).isEqualTo("unread");
         storage.store("new/file", bytes("replaced there"));
-        done(cluster, "remote.copy.local -dir=/near/new -include=file -forceUpdate");
+        runOk(cluster, "remote.copy.local -dir=/near/new -include=file -forceUpdate");
         assertThat(storage.has("new/file", bytes("new"))).isTrue();
-        done(cluster, "fs.rm -r /near/new");
+        runOk(cluster, "fs.rm -r /near/new");
         storage.delete("new/file");
         storage.delete("unread");
     }
 
-    private static void whatTheStorageHasLostStaysHere(InProcessCluster cluster, FilerClient filer, UnsteadyStorage storage)
+    private static void assertKeepsContentLostRemotely(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
             throws Exception {
         storage.store("replaced", bytes("first"));
-        done(cluster, "remote.meta.sync -dir=/near -statFiles");
+        runOk(cluster, "remote.meta.sync -dir=/near -statFiles");
         storage.store("replaced", bytes("second"));
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(
+        HttpResponse<String> response = HttpClient.newHttpClient().send(
                 HttpRequest.newBuilder(URI.create("http://" + cluster.filer().http() + "/near/replaced")).build(), BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(409);
-        assertThat(answer.body()).contains("was replaced in remote storage");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(409);
+        assertThat(response.body()).contains("was replaced in remote storage");
         storage.store("vanishes", bytes("something else"));
-        done(cluster, "remote.uncache -dir=/near");
+        runOk(cluster, "remote.uncache -dir=/near");
         assertThat(content(filer, "/near/vanishes")).isEqualTo("vanishes");
-        InProcessCluster.Ended refused = cluster.shell("remote.unmount -dir=/near");
-        assertThat(refused.done()).isFalse();
-        assertThat(refused.err()).contains("including /near/vanishes");
-        done(cluster, "remote.unmount -dir=/near -force");
+        InProcessCluster.ShellResult rejected = cluster.shell("remote.unmount -dir=/near");
+        assertThat(rejected.succeeded()).isFalse();
+        assertThat(rejected.err()).contains("including /near/vanishes");
+        runOk(cluster, "remote.unmount -dir=/near -force");
         assertThat(filer.list("/near", "", "", 10)).extracting(Entry::getName).containsExactly("vanishes");
     }
 
     /** Regression test: internal objects such as {@code doc.versions/v_1} were written to the remote bucket. */
-    private static void theStorageHasTheLatestVersions(InProcessCluster cluster, FilerClient filer, UnsteadyStorage storage)
+    private static void assertRemoteHasLatestVersions(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
             throws Exception {
-        done(cluster, "remote.mount -dir=/buckets/kept -remote=c/b -metadataStrategy=lazy");
+        runOk(cluster, "remote.mount -dir=/buckets/kept -remote=c/b -metadataStrategy=lazy");
         try (WriteBack writing = WriteBack.start(
                 filer, "/buckets/kept", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
-            version(filer, 1, "first");
-            Await.until("the object is uploaded, " + writing, Await.LONGEST, () -> storage.has("doc", bytes("first")));
-            version(filer, 2, "second");
-            Await.until("the object is replaced", Await.LONGEST, () -> storage.has("doc", bytes("second")));
+            addVersion(filer, 1, "first");
+            Await.until("the object is uploaded, " + writing, Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("first")));
+            addVersion(filer, 2, "second");
+            Await.until("the object is replaced", Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("second")));
             // Permanently delete a version. Regression: the remote kept it and rejected all later versions.
             filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets/kept/doc.versions").setName("v_2").build());
-            nameLatest(filer, 1);
-            Await.until("the previous version is restored", Await.LONGEST, () -> storage.has("doc", bytes("first")));
-            version(filer, 3, "");
-            Await.until("the object is deleted", Await.LONGEST, () -> !storage.keys().contains("doc"));
+            setLatestVersion(filer, 1);
+            Await.until("the previous version is restored", Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("first")));
+            addVersion(filer, 3, "");
+            Await.until("the object is deleted", Await.MAX_TIMEOUT, () -> !storage.keys().contains("doc"));
             assertThat(storage.keys()).noneMatch(key -> key.contains(".versions"));
         }
     }
@@ -158,29 +158,29 @@ class MountedBucketTest {
      *
      * @param content empty for a delete marker
      */
-    private static void version(FilerClient filer, int number, String content) throws IOException {
+    private static void addVersion(FilerClient filer, int number, String content) throws IOException {
         filer.data().store("/buckets/kept/doc.versions/v_" + number, new ByteArrayInputStream(bytes(content)), Entry.newBuilder()
                 .putExtended("Seaweed-X-Amz-Delete-Marker", ByteString.copyFromUtf8("" + content.isEmpty())).build());
-        nameLatest(filer, number);
+        setLatestVersion(filer, number);
     }
 
-    private static void nameLatest(FilerClient filer, int number) throws IOException {
+    private static void setLatestVersion(FilerClient filer, int number) throws IOException {
         filer.create(CreateEntryRequest.newBuilder().setDirectory("/buckets/kept").setEntry(Entry.newBuilder()
                 .setName("doc.versions").setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770))
                 .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", ByteString.copyFromUtf8("v_" + number))).build());
     }
 
-    private static void allBucketsAreMountedAtOnce(InProcessCluster cluster, FilerClient filer) throws Exception {
-        done(cluster, "remote.mount.buckets -remote=c");
+    private static void assertMountsAllBuckets(InProcessCluster cluster, FilerClient filer) throws Exception {
+        runOk(cluster, "remote.mount.buckets -remote=c");
         assertThat(filer.find("/buckets/b")).as("dry run only").isEmpty();
-        done(cluster, "remote.mount.buckets -remote=c -apply; remote.cache -dir=/buckets/b -cacheContent=false -concurrent=4");
+        runOk(cluster, "remote.mount.buckets -remote=c -apply; remote.cache -dir=/buckets/b -cacheContent=false -concurrent=4");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).isZero();
-        done(cluster, "remote.cache -dir=/buckets/b -include=ours");
+        runOk(cluster, "remote.cache -dir=/buckets/b -include=ours");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).isPositive();
-        done(cluster, "remote.uncache -minAge=0; fs.ls -la /buckets/b");
+        runOk(cluster, "remote.uncache -minAge=0; fs.ls -la /buckets/b");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).as("uncached in all mounts").isZero();
-        done(cluster, "fs.mkdir /some/thing; fs.rm -rf /some");
+        runOk(cluster, "fs.mkdir /some/thing; fs.rm -rf /some");
         assertThat(filer.find("/some")).isEmpty();
     }
 
@@ -213,8 +213,8 @@ class MountedBucketTest {
         return text.getBytes(UTF_8);
     }
 
-    private static void done(InProcessCluster cluster, String line) throws Exception {
-        InProcessCluster.Ended ended = cluster.shell(line);
-        assertThat(ended.done()).as(line + ": " + ended.err()).isTrue();
+    private static void runOk(InProcessCluster cluster, String line) throws Exception {
+        InProcessCluster.ShellResult result = cluster.shell(line);
+        assertThat(result.succeeded()).as(line + ": " + result.err()).isTrue();
     }
 }

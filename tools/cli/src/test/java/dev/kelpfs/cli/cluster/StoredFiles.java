@@ -51,14 +51,14 @@ final class StoredFiles {
      */
     static StoredFiles store(InProcessCluster cluster, int count, String replication, String collection) throws Exception {
         StoredFiles files = new StoredFiles(cluster, collection);
-        String question = cluster.master() + "/dir/assign?writableVolumeCount=1&count=" + count + "&replication=" + replication
+        String assignUrl = cluster.master() + "/dir/assign?writableVolumeCount=1&count=" + count + "&replication=" + replication
                 + "&collection=" + collection;
-        Matcher place = Await.value("a volume", Await.LONGEST, () -> Optional.of(ASSIGNED.matcher(
-                new String(files.send("GET", question, new byte[0]).body(), StandardCharsets.UTF_8))).filter(Matcher::find));
+        Matcher assignment = Await.value("a volume", Await.MAX_TIMEOUT, () -> Optional.of(ASSIGNED.matcher(
+                new String(files.send("GET", assignUrl, new byte[0]).body(), StandardCharsets.UTF_8))).filter(Matcher::find));
         Seed seed = new Seed(8);
         for (int i = 0; i < count; i++) {
-            String id = place.group(1) + (i == 0 ? "" : "_" + i);
-            files.post(place.group(2), id, seed.bytes(1 + i * i * 500));
+            String id = assignment.group(1) + (i == 0 ? "" : "_" + i);
+            files.post(assignment.group(2), id, seed.bytes(1 + i * i * 500));
         }
         return files;
     }
@@ -69,8 +69,8 @@ final class StoredFiles {
      * @param idAndQuery file id with an optional query, such as {@code ?type=replicate} to write to this server only
      */
     void post(String server, String idAndQuery, byte[] content) throws Exception {
-        HttpResponse<byte[]> answer = send("POST", server + "/" + idAndQuery, content);
-        assertThat(answer.statusCode()).as(idAndQuery + ": " + new String(answer.body(), StandardCharsets.UTF_8)).isEqualTo(201);
+        HttpResponse<byte[]> reply = send("POST", server + "/" + idAndQuery, content);
+        assertThat(reply.statusCode()).as(idAndQuery + ": " + new String(reply.body(), StandardCharsets.UTF_8)).isEqualTo(201);
         live.put(idAndQuery.replaceFirst("\\?.*", ""), content);
     }
 
@@ -116,9 +116,9 @@ final class StoredFiles {
         for (InProcessCluster.Node server : cluster.servers()) {
             for (Map.Entry<String, byte[]> file : live.entrySet()) {
                 String url = server.address() + "/" + file.getKey();
-                HttpResponse<byte[]> answer = send("GET", url, new byte[0]);
-                assertThat(answer.statusCode()).as(() -> url + " " + when + ": " + new String(answer.body(), UTF_8)).isEqualTo(200);
-                assertThat(answer.body()).as(url + " " + when).isEqualTo(file.getValue());
+                HttpResponse<byte[]> reply = send("GET", url, new byte[0]);
+                assertThat(reply.statusCode()).as(() -> url + " " + when + ": " + new String(reply.body(), UTF_8)).isEqualTo(200);
+                assertThat(reply.body()).as(url + " " + when).isEqualTo(file.getValue());
             }
             for (String id : deleted.keySet()) {
                 String url = server.address() + "/" + id;
@@ -135,16 +135,16 @@ final class StoredFiles {
         int next = 0;
         for (Map.Entry<String, byte[]> file : live.entrySet()) {
             String url = server(next++) + "/" + file.getKey();
-            HttpResponse<byte[]> response = Await.value(url + " is readable " + when, Await.LONGEST, () -> {
-                HttpResponse<byte[]> answer = send("GET", url, new byte[0]);
-                assertThat(answer.statusCode()).as(url + " " + when).isNotEqualTo(404);
-                return Optional.of(answer).filter(found -> found.statusCode() == 200);
+            HttpResponse<byte[]> response = Await.value(url + " is readable " + when, Await.MAX_TIMEOUT, () -> {
+                HttpResponse<byte[]> reply = send("GET", url, new byte[0]);
+                assertThat(reply.statusCode()).as(url + " " + when).isNotEqualTo(404);
+                return Optional.of(reply).filter(found -> found.statusCode() == 200);
             });
             assertThat(response.body()).as(url + " " + when).isEqualTo(file.getValue());
         }
         for (String id : deleted.keySet()) {
             String url = server(next++) + "/" + id;
-            Await.until(url + " is gone " + when, Await.LONGEST, () -> {
+            Await.until(url + " is gone " + when, Await.MAX_TIMEOUT, () -> {
                 int status = send("GET", url, new byte[0]).statusCode();
                 assertThat(status).as(url + " " + when).isNotEqualTo(200);
                 return status == 404;

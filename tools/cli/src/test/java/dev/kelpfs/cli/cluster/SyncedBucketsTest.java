@@ -18,7 +18,7 @@ import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
 import dev.kelpfs.sync.follow.ReportFiles;
-import dev.kelpfs.sync.follow.WantedState;
+import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -79,9 +79,9 @@ class SyncedBucketsTest {
             return HTTP.send(request.build(), BodyHandlers.ofString());
         }
 
-        void done(String method, String path, String body, String... headers) throws Exception {
-            HttpResponse<String> answer = send(method, path, body, headers);
-            assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
+        void sendOk(String method, String path, String body, String... headers) throws Exception {
+            HttpResponse<String> response = send(method, path, body, headers);
+            assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
         }
 
         Side side(String name, String directory) {
@@ -114,29 +114,29 @@ class SyncedBucketsTest {
         service.close();
     }
 
-    private static ClusterSync follow(String directory, boolean isBothWays) throws Exception {
-        return ClusterSync.start(a.side("a", directory), b.side("b", directory), isBothWays, new Limits(8, 8, 0), InstantSource.system(),
+    private static ClusterSync follow(String directory, boolean isBidirectional) throws Exception {
+        return ClusterSync.start(a.side("a", directory), b.side("b", directory), isBidirectional, new Limits(8, 8, 0), InstantSource.system(),
                 Ticker.system(), new SplittableRandom(1));
     }
 
     /** Only the bucket's contents are synced; on the other cluster, the bucket is either missing or unversioned. */
     @Test
-    void objectsWithVersionsAreThere() throws Exception {
+    void syncsVersionedObjects() throws Exception {
         for (String bucket : List.of("/missing", "/plain")) {
-            a.done("PUT", bucket, "");
-            a.done("PUT", bucket + "?versioning", VERSIONING);
-            a.done("PUT", bucket + "/dir/kept", "old");
-            a.done("PUT", bucket + "/dir/kept", "new");
-            a.done("PUT", bucket + "/gone", "old");
-            a.done("DELETE", bucket + "/gone", "");
+            a.sendOk("PUT", bucket, "");
+            a.sendOk("PUT", bucket + "?versioning", VERSIONING);
+            a.sendOk("PUT", bucket + "/dir/kept", "old");
+            a.sendOk("PUT", bucket + "/dir/kept", "new");
+            a.sendOk("PUT", bucket + "/gone", "old");
+            a.sendOk("DELETE", bucket + "/gone", "");
         }
-        b.done("PUT", "/plain", "");
+        b.sendOk("PUT", "/plain", "");
         for (String bucket : List.of("/missing", "/plain")) {
             try (ClusterSync sync = follow("/buckets" + bucket, false)) {
-                Await.until("the latest version is synced, " + sync.status(), Await.LONGEST,
+                Await.until("the latest version is synced, " + sync.status(), Await.MAX_TIMEOUT,
                         () -> b.send("GET", bucket + "/dir/kept", "").body().equals("new"));
-                a.done("PUT", bucket + "/dir/kept", "newest");
-                Await.until("the next version is synced, " + sync.status(), Await.LONGEST,
+                a.sendOk("PUT", bucket + "/dir/kept", "newest");
+                Await.until("the next version is synced, " + sync.status(), Await.MAX_TIMEOUT,
                         () -> b.send("GET", bucket + "/dir/kept", "").body().equals("newest"));
                 assertThat(b.send("GET", bucket + "?list-type=2", "").body()).contains("dir/kept").doesNotContain("gone", ".versions");
                 assertThat(b.send("GET", bucket + "/gone", "").statusCode()).isEqualTo(404);
@@ -146,63 +146,63 @@ class SyncedBucketsTest {
 
     /** Regression test: load balancers kept sending requests, which hung. */
     @Test
-    void aGatewayIsReadyOnlyWithTheDataOfItsCluster() throws Exception {
-        b.done("PUT", "/served", "");
-        b.done("PUT", "/served/x", "there");
+    void gatewayIsReadyOnlyWhileDataIsAvailable() throws Exception {
+        b.sendOk("PUT", "/served", "");
+        b.sendOk("PUT", "/served/x", "there");
         assertThat(b.send("GET", "/readyz", "").statusCode()).isEqualTo(200);
         b.cluster.servers().getFirst().stop();
         assertThat(b.send("GET", "/served/x", "").statusCode()).isEqualTo(503);
-        Await.until("the gateway reports not ready", Await.LONGEST, () -> b.send("GET", "/readyz", "").statusCode() == 503);
+        Await.until("the gateway reports not ready", Await.MAX_TIMEOUT, () -> b.send("GET", "/readyz", "").statusCode() == 503);
         b.cluster.startStopped();
-        Await.until("the gateway is serving again", Await.LONGEST, () -> b.send("GET", "/readyz", "").statusCode() == 200
+        Await.until("the gateway is serving again", Await.MAX_TIMEOUT, () -> b.send("GET", "/readyz", "").statusCode() == 200
                 && b.send("GET", "/served/x", "").body().equals("there"));
     }
 
     /** This also covers restarts: the process must not copy anything until it has checked whether it is paused. */
     @Test
-    void aPauseHoldsFromTheFirstChangeOn() throws Exception {
-        a.done("PUT", "/held", "");
-        a.done("PUT", "/held/x", "kept");
-        ByteString paused = new WantedState(true, Instant.EPOCH).content();
+    void pauseAppliesBeforeFirstChange() throws Exception {
+        a.sendOk("PUT", "/held", "");
+        a.sendOk("PUT", "/held/x", "kept");
+        ByteString paused = new DesiredState(true, Instant.EPOCH).content();
         a.filer.create(CreateEntryRequest.newBuilder().setDirectory(ReportFiles.DIRECTORY.toString()).setEntry(Entry.newBuilder()
-                .setName(WantedState.path(ReportFiles.name("b", "/buckets/held")).name()).setContent(paused)
+                .setName(DesiredState.path(ReportFiles.name("b", "/buckets/held")).name()).setContent(paused)
                 .setAttributes(FuseAttributes.newBuilder().setMtime(1).setFileMode(0600).setFileSize(paused.size()))).build());
         try (ClusterSync sync = follow("/buckets/held", false)) {
-            Await.until("the sync is paused with pending changes", Await.LONGEST,
+            Await.until("the sync is paused with pending changes", Await.MAX_TIMEOUT,
                     () -> sync.status().getFirst().isPaused() && sync.status().getFirst().pending() > 0);
             assertThat(b.filer.find("/buckets/held/x")).isEmpty();
             sync.followers().getFirst().setPaused(false);
-            Await.until("it is copied, " + sync.status(), Await.LONGEST, () -> b.filer.find("/buckets/held/x").isPresent());
+            Await.until("it is copied, " + sync.status(), Await.MAX_TIMEOUT, () -> b.filer.find("/buckets/held/x").isPresent());
         }
     }
 
     /** Each cluster has its own key, stored under the same path. */
     @Test
-    void encryptedObjectsOfBothSidesCanBeRead() throws Exception {
+    void encryptedObjectsAreReadableOnBothSides() throws Exception {
         String[] encrypted = {"x-amz-server-side-encryption", "AES256"};
         for (Site site : List.of(a, b)) {
             String bucket = site.equals(a) ? "/of-a" : "/of-b";
-            site.done("PUT", bucket, "");
-            site.done("PUT", bucket + "/x", "secret", encrypted);
+            site.sendOk("PUT", bucket, "");
+            site.sendOk("PUT", bucket + "/x", "secret", encrypted);
         }
         ByteString keyOfB = b.filer.find("/etc/s3/sse_kek").orElseThrow().getContent();
         assertThat(a.filer.find("/etc/s3/sse_kek").orElseThrow().getContent()).isNotEqualTo(keyOfB);
-        a.done("PUT", "/of-a/bill", "to pay", "x-amz-server-side-encryption", "aws:kms",
+        a.sendOk("PUT", "/of-a/bill", "to pay", "x-amz-server-side-encryption", "aws:kms",
                 "x-amz-server-side-encryption-aws-kms-key-id", "bills");
         try (ClusterSync sync = follow("/buckets/of-a", false)) {
-            Await.until("the object is reported as failed", Await.LONGEST, () -> sync.status().getFirst().failed() == 1);
-            Await.until("both gateways can get the object's key from the KMS", Await.LONGEST,
+            Await.until("the object is reported as failed", Await.MAX_TIMEOUT, () -> sync.status().getFirst().failed() == 1);
+            Await.until("both gateways can get the object's key from the KMS", Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/of-a/bill", "").body().equals("to pay"));
             assertThat(sync.status().getFirst().examples().getFirst().reason()).contains("-a.path=/etc/s3");
         }
         try (ClusterSync key = follow("/etc/s3", false); ClusterSync sync = follow("/buckets/of-a", false)) {
-            Await.until("it can be read, " + key.status() + sync.status(), Await.LONGEST,
+            Await.until("it can be read, " + key.status() + sync.status(), Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/of-a/x", "").body().equals("secret"));
         }
         try (ClusterSync sync = follow("/", true)) {
             for (String object : List.of("/of-a/x", "/of-b/x")) {
                 for (Site site : List.of(a, b)) {
-                    Await.until(object + " can be read, " + sync.status(), Await.LONGEST,
+                    Await.until(object + " can be read, " + sync.status(), Await.MAX_TIMEOUT,
                             () -> site.send("GET", object, "").body().equals("secret"));
                 }
             }
@@ -211,21 +211,21 @@ class SyncedBucketsTest {
 
     /** Rewrapping changes neither the content nor the modification time. */
     @Test
-    void aKeyThatWasRewrappedReachesTheOtherSide() throws Exception {
+    void syncsRewrappedKey() throws Exception {
         service.rotate("aging");
-        a.done("PUT", "/aging", "");
-        a.done("PUT", "/aging/x", "kept", "x-amz-server-side-encryption", "aws:kms",
+        a.sendOk("PUT", "/aging", "");
+        a.sendOk("PUT", "/aging/x", "kept", "x-amz-server-side-encryption", "aws:kms",
                 "x-amz-server-side-encryption-aws-kms-key-id", "aging");
         try (ClusterSync sync = follow("/buckets/aging", false)) {
-            Await.until("the object is synced, " + sync.status(), Await.LONGEST, () -> b.filer.find("/buckets/aging/x").isPresent());
+            Await.until("the object is synced, " + sync.status(), Await.MAX_TIMEOUT, () -> b.filer.find("/buckets/aging/x").isPresent());
             service.rotate("aging");
             service.seal(Integer.MAX_VALUE);
             assertThat(rewrap(ExitCode.FAILED).err()).contains("Vault is sealed", "run the command again");
             service.seal(0);
             assertThat(rewrap(ExitCode.OK).out()).startsWith("1 of 1 objects");
             assertThat(rewrap(ExitCode.OK).out()).startsWith("0 of 1 objects");
-            service.refuseVersionsBelow("aging", 2);
-            Await.until("the other cluster no longer needs the old key version, " + sync.status(), Await.LONGEST,
+            service.rejectVersionsBelow("aging", 2);
+            Await.until("the other cluster no longer needs the old key version, " + sync.status(), Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/aging/x", "").body().equals("kept"));
         }
     }

@@ -38,7 +38,7 @@ class CompletionTest {
     }
 
     /** Returns the completions that a real bash offers for the last word of a line. */
-    private static List<String> completed(Path script, String... words) throws Exception {
+    private static List<String> completions(Path script, String... words) throws Exception {
         String line = "COMP_WORDS=('" + String.join("' '", words) + "'); COMP_CWORD=" + (words.length - 1);
         return shell("bash", "-c", "source " + script + "; " + line + "; _weed; printf '%s\\n' \"${COMPREPLY[@]}\"").lines().toList();
     }
@@ -48,17 +48,17 @@ class CompletionTest {
         assumeThat(installed("bash")).as("bash is not installed").isTrue();
         Path script = Files.writeString(directory.resolve("weed"), script("bash"));
 
-        assertThat(completed(script, "weed", "ser")).containsExactly("server");
-        assertThat(completed(script, "weed", "")).contains("upload", "download", "benchmark", "help", "filer").doesNotContain("mq.broker");
-        assertThat(completed(script, "weed", "upload", "-max")).containsExactly("-maxMB=");
-        assertThat(completed(script, "weed", "-logto")).containsExactly("-logtostderr");
-        assertThat(completed(script, "weed", "-v", "=", "1", "upload", "-deb")).containsExactly("-debug");
-        assertThat(completed(script, "weed", "help", "ver")).containsExactly("version");
+        assertThat(completions(script, "weed", "ser")).containsExactly("server");
+        assertThat(completions(script, "weed", "")).contains("upload", "download", "benchmark", "help", "filer").doesNotContain("mq.broker");
+        assertThat(completions(script, "weed", "upload", "-max")).containsExactly("-maxMB=");
+        assertThat(completions(script, "weed", "-logto")).containsExactly("-logtostderr");
+        assertThat(completions(script, "weed", "-v", "=", "1", "upload", "-deb")).containsExactly("-debug");
+        assertThat(completions(script, "weed", "help", "ver")).containsExactly("version");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"bash", "zsh", "fish"})
-    void theShellItselfTakesTheScript(String shell, @TempDir Path directory) throws Exception {
+    void scriptPassesShellSyntaxCheck(String shell, @TempDir Path directory) throws Exception {
         String text = script(shell);
         assertThat(text).contains(CompletionShell.MARK, "upload", "maxMB");
         assertThat(text.lines().filter(line -> line.chars().filter(c -> c == '\'').count() % 2 != 0)).isEmpty();
@@ -68,7 +68,7 @@ class CompletionTest {
 
     @ParameterizedTest
     @CsvSource({"/bin/bash,.local/share/bash-completion/completions/weed", "/usr/bin/zsh,.zsh/completions/_weed"})
-    void installsForTheShellOfTheUserAndTakesItAway(String program, String place, @TempDir Path home) throws Exception {
+    void installsAndUninstallsForUserShell(String program, String place, @TempDir Path home) throws Exception {
         FakeWorld world = new FakeWorld();
         world.home = home;
         world.environment.put("SHELL", program);
@@ -88,7 +88,7 @@ class CompletionTest {
     }
 
     @Test
-    void anUnknownShellIsTold() {
+    void reportsUnknownShell() {
         FakeWorld world = new FakeWorld();
         assertThat(world.run("autocomplete", "tcsh")).isEqualTo(ExitCode.USAGE);
         assertThat(world.err()).contains("no completion script for \"tcsh\"");

@@ -13,7 +13,7 @@ class ConfigurationKeysTest {
     }
 
     @Test
-    void keysOfEveryFileAreKnown() {
+    void recognizesKeysFromEveryFile() {
         assertThat(List.of("master.maintenance.scripts", "cluster.sw.master", "storage.backend.s3.default.region",
                         "mysql.password", "filer.options.buckets_folder", "notification.kafka.hosts", "sink.s3.bucket",
                         "elastic7.index.max_result_window", "redis2.archive.location", "credential.postgres.schema",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
-import dev.kelpfs.cli.tool.WrongArgumentsException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FilesTest {
     @Test
-    void aStoredNameNeverLeavesTheDirectory() {
+    void storedNameCannotEscapeDirectory() {
         assertThat(DownloadedFile.safeName("a b.txt")).contains("a b.txt");
         assertThat(DownloadedFile.safeName("/etc/passwd")).contains("passwd");
         assertThat(DownloadedFile.safeName("..\\..\\evil.exe")).contains("evil.exe");
@@ -25,20 +25,20 @@ class FilesTest {
     }
 
     @Test
-    void choosesPlainFilesBelowADirectoryByTheirNames(@TempDir Path directory) throws Exception {
+    void selectsRegularFilesByNamePattern(@TempDir Path directory) throws Exception {
         Files.createDirectories(directory.resolve("b/c"));
         for (String name : List.of("z.jpg", "a.txt", "b/y.jpg", "b/c/x.JPG")) Files.writeString(directory.resolve(name), name);
 
         assertThat(FileSelection.below(directory, "*.{jpg,JPG}")).containsExactly(
                 directory.resolve("b/c/x.JPG"), directory.resolve("b/y.jpg"), directory.resolve("z.jpg"));
         assertThat(FileSelection.below(directory, "")).hasSize(4);
-        assertThatThrownBy(() -> FileSelection.below(directory, "[")).isInstanceOf(WrongArgumentsException.class);
+        assertThatThrownBy(() -> FileSelection.below(directory, "[")).isInstanceOf(InvalidArgumentsException.class);
         assertThatThrownBy(() -> FileSelection.below(directory.resolve("none"), "")).isInstanceOf(IOException.class)
                 .hasMessageContaining("is not a directory");
     }
 
     @Test
-    void whatIsPrintedForAFile() {
+    void formatsUploadResultAsJson() {
         assertThat(UploadResult.stored("a\"b", "h:1/3,01", "3,01", 7).json())
                 .isEqualTo("{\"fileName\":\"a\\\"b\",\"url\":\"h:1/3,01\",\"fid\":\"3,01\",\"size\":7}");
         assertThat(UploadResult.failed("x", "why").json())
@@ -46,7 +46,7 @@ class FilesTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefusedBeforeAnyServerIsAsked() {
+    void rejectsInvalidArgumentsBeforeContactingServers() {
         for (String[] line : new String[][] {
             {"upload"}, {"upload", "-dir=/tmp", "a.txt"}, {"upload", "-ttl=7q", "a"}, {"upload", "-replication=abc", "a"},
             {"upload", "-collection=a/b", "a"}, {"upload", "-master=nohost", "a"}, {"upload", "-maxMB=4096", "a"},
@@ -59,7 +59,7 @@ class FilesTest {
     }
 
     @Test
-    void nothingToFetchIsNoFailure() {
+    void emptyDownloadSucceeds() {
         FakeWorld world = new FakeWorld();
         assertThat(world.run("download")).isEqualTo(ExitCode.OK);
         assertThat(world.err()).contains("nothing to do");

@@ -43,7 +43,7 @@ class LoggingTest {
     }
 
     @Test
-    void aMachineWithoutNetworkCardIsNoWarning() {
+    void suppressesMissingMacAddressWarning() {
         start(settings(0, "", false));
         java.util.logging.Logger inGrpc =
                 java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.netty.util.internal.MacAddressUtil");
@@ -55,7 +55,7 @@ class LoggingTest {
     }
 
     @Test
-    void aLineHasSeverityTimePlaceAndText() {
+    void lineHasSeverityTimeSourceAndMessage() {
         start(settings(0, "", false));
         LOG.info("state {} -> {}", "A", "B");
         LOG.warn("odd");
@@ -67,7 +67,7 @@ class LoggingTest {
     }
 
     @Test
-    void jsonLinesAreValidWhateverIsInThem() {
+    void escapesJsonLines() {
         start(settings(0, "", true));
         LOG.info("a \"quoted\" \\ line\nand \u0001 more");
         assertThat(printed()).matches("\\{\"ts\":\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z\",\"level\":\"INFO\","
@@ -76,7 +76,7 @@ class LoggingTest {
     }
 
     @Test
-    void aFailureOutsideIsOneLineAndABugBringsItsStack() {
+    void logsStackTraceOnlyForBugs() {
         start(settings(0, "", false));
         LOG.warn("cannot read", new IOException("disk gone", new IOException("cable")));
         assertThat(printed()).endsWith(" cannot read: disk gone: cable\n");
@@ -85,7 +85,7 @@ class LoggingTest {
     }
 
     @Test
-    void verbosityOpensDebugLinesForAllOrForOneFile() {
+    void verbosityEnablesDebugGloballyOrPerFile() {
         start(settings(1, "", false));
         LOG.debug("one");
         start(settings(0, "Logging*=1", false));
@@ -97,7 +97,7 @@ class LoggingTest {
     }
 
     @Test
-    void librariesSpeakThroughTheSameLines() {
+    void bridgesLibraryLogging() {
         start(settings(0, "", false));
         java.util.logging.Logger.getLogger("io.grpc.Something").warning("through the bridge");
         java.util.logging.Logger.getLogger("io.grpc.Something").info("not worth a line");
@@ -106,7 +106,7 @@ class LoggingTest {
     }
 
     @Test
-    void aMessageGoesToTheFileOfItsSeverityAndToAllLowerOnes(@TempDir Path directory) throws IOException {
+    void writesToFilesOfOwnAndLowerSeverities(@TempDir Path directory) throws IOException {
         start(files(directory, false, 1 << 20));
         LOG.info("calm");
         LOG.warn("odd");
@@ -120,7 +120,7 @@ class LoggingTest {
     }
 
     @Test
-    void aFullFileIsFollowedByANewOneAndOldOnesGo(@TempDir Path directory) throws IOException {
+    void rotatesFullFilesAndDeletesOldOnes(@TempDir Path directory) throws IOException {
         start(files(directory, true, 400));
         for (int i = 0; i < 20; i++) LOG.info("line {} {}", i, "x".repeat(100));
         List<Path> left;

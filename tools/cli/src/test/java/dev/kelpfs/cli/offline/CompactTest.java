@@ -22,8 +22,8 @@ class CompactTest {
 
     @BeforeEach
     void load() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        dat = VolumesOnDisk.bytes(world.disk, "plain_12.dat");
+        VolumeFixtures.load(world, "plain", "plain_12");
+        dat = VolumeFixtures.bytes(world.disk, "plain_12.dat");
     }
 
     private ExitCode compact(String... more) {
@@ -34,58 +34,58 @@ class CompactTest {
     }
 
     @Test
-    void theNewFilesLieBesideTheOldOnes() throws IOException {
+    void writesNewFilesNextToOldOnes() throws IOException {
         assertThat(compact()).isEqualTo(ExitCode.OK);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.dat")).isEqualTo(dat);
-        byte[] compacted = VolumesOnDisk.bytes(world.disk, "plain_12.cpd");
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(dat);
+        byte[] compacted = VolumeFixtures.bytes(world.disk, "plain_12.cpd");
         assertThat(compacted.length).isLessThan(dat.length);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.cpx")).hasSize(46 * 16);
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.cpx")).hasSize(46 * 16);
         assertThat(world.out()).contains("46 files copied", "plain_12.cpd", "until you run with -commit");
         assertThat(world.err()).isEmpty();
 
         // A second run starts from scratch.
         assertThat(compact("-method=index", "-preallocateMB=1")).isEqualTo(ExitCode.OK);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.cpd")).isEqualTo(compacted);
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.cpd")).isEqualTo(compacted);
     }
 
     @Test
-    void committedTheyReplaceThemAndHoldTheSame() throws IOException {
-        Map<String, ByteBuffer> before = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
+    void commitReplacesFilesAndPreservesContent() throws IOException {
+        Map<String, ByteBuffer> before = VolumeFixtures.contents(world.disk, "plain_12", "plain");
         assertThat(compact("-commit", "-o=json")).isEqualTo(ExitCode.OK);
-        JsonNode told = new JsonMapper().readTree(world.out());
-        assertThat(told.get("committed").asBoolean()).isTrue();
-        assertThat(told.get("datBytesBefore").asInt()).isEqualTo(dat.length);
-        byte[] after = VolumesOnDisk.bytes(world.disk, "plain_12.dat");
-        assertThat(told.get("datBytesAfter").asInt()).isEqualTo(after.length).isLessThan(dat.length);
-        assertThat(VolumesOnDisk.contents(world.disk, "plain_12", "plain")).isEqualTo(before);
+        JsonNode report = new JsonMapper().readTree(world.out());
+        assertThat(report.get("committed").asBoolean()).isTrue();
+        assertThat(report.get("datBytesBefore").asInt()).isEqualTo(dat.length);
+        byte[] after = VolumeFixtures.bytes(world.disk, "plain_12.dat");
+        assertThat(report.get("datBytesAfter").asInt()).isEqualTo(after.length).isLessThan(dat.length);
+        assertThat(VolumeFixtures.contents(world.disk, "plain_12", "plain")).isEqualTo(before);
         for (String left : new String[] {"plain_12.cpd", "plain_12.cpx", "plain_12.cpc"}) {
-            assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve(left))).as(left).isFalse();
+            assertThat(world.disk.exists(VolumeFixtures.DATA.resolve(left))).as(left).isFalse();
         }
     }
 
     @Test
-    void aLiveRecordThatCannotBeReadStopsItUnlessItMayBeDropped() throws IOException {
-        Map<String, ByteBuffer> before = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
-        VolumesOnDisk.damage(world.disk, "plain_12.dat", INSIDE_A_RECORD);
-        byte[] damaged = VolumesOnDisk.bytes(world.disk, "plain_12.dat");
+    void unreadableLiveRecordAbortsUnlessDropped() throws IOException {
+        Map<String, ByteBuffer> before = VolumeFixtures.contents(world.disk, "plain_12", "plain");
+        VolumeFixtures.corrupt(world.disk, "plain_12.dat", INSIDE_A_RECORD);
+        byte[] corrupted = VolumeFixtures.bytes(world.disk, "plain_12.dat");
 
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.dat")).isEqualTo(damaged);
-        assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("plain_12.cpd"))).isFalse();
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(corrupted);
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("plain_12.cpd"))).isFalse();
         assertThat(world.err()).contains("unreadable live record", "at 143552", "-dropUnreadable");
         assertThat(world.out()).isEmpty();
 
         assertThat(compact("-commit", "-dropUnreadable", "-o=json")).isEqualTo(ExitCode.OK);
         assertThat(new JsonMapper().readTree(world.out()).get("dropped").size()).isEqualTo(1);
-        Map<String, ByteBuffer> after = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
+        Map<String, ByteBuffer> after = VolumeFixtures.contents(world.disk, "plain_12", "plain");
         assertThat(after).hasSize(before.size() - 1);
         assertThat(before).containsAllEntriesOf(after);
     }
 
     @Test
-    void aVolumeThatACheckFoundDamagedIsCompactedWhenDroppingIsAllowed() throws IOException {
+    void compactsCorruptVolumeWithDropUnreadable() throws IOException {
         // Corrupt the key in the header of an indexed record, so that only this record is lost.
-        VolumesOnDisk.damage(world.disk, "plain_12.dat", 143_552 + 11);
+        VolumeFixtures.corrupt(world.disk, "plain_12.dat", 143_552 + 11);
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("weed fix", "-dropUnreadable");
         assertThat(compact("-commit", "-dropUnreadable")).isEqualTo(ExitCode.OK);
@@ -94,14 +94,14 @@ class CompactTest {
     }
 
     @Test
-    void whatACutDataFileHasLostIsNamedOneByOne() throws IOException {
-        Map<String, ByteBuffer> before = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
-        VolumesOnDisk.write(world.disk, "plain_12.dat", Arrays.copyOf(dat, 143_552));
+    void listsEachRecordLostFromTruncatedDataFile() throws IOException {
+        Map<String, ByteBuffer> before = VolumeFixtures.contents(world.disk, "plain_12", "plain");
+        VolumeFixtures.write(world.disk, "plain_12.dat", Arrays.copyOf(dat, 143_552));
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(compact("-commit", "-dropUnreadable", "-o=json")).isEqualTo(ExitCode.OK);
         JsonNode dropped = new JsonMapper().readTree(world.out()).get("dropped");
         assertThat(dropped).isNotEmpty().allSatisfy(record -> assertThat(record.asString()).contains("plain_12.dat at "));
-        Map<String, ByteBuffer> after = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
+        Map<String, ByteBuffer> after = VolumeFixtures.contents(world.disk, "plain_12", "plain");
         // A deletion with a missing tombstone is also reported; the key stays deleted, as recorded in the index.
         long files = dropped.valueStream().filter(record -> !record.asString().contains("a deletion of key")).count();
         assertThat(after).hasSize(before.size() - (int) files);
@@ -109,7 +109,7 @@ class CompactTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
+    void rejectsInvalidArguments() {
         assertThat(compact("-method=guess")).isEqualTo(ExitCode.USAGE);
         assertThat(compact("-preallocateMB=-1")).isEqualTo(ExitCode.USAGE);
         assertThat(compact("-o=xml")).isEqualTo(ExitCode.USAGE);

@@ -29,8 +29,8 @@ class ExportTest {
 
     @BeforeEach
     void load() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        dat = VolumesOnDisk.bytes(world.disk, "plain_12.dat");
+        VolumeFixtures.load(world, "plain", "plain_12");
+        dat = VolumeFixtures.bytes(world.disk, "plain_12.dat");
     }
 
     private ExitCode export(String... more) {
@@ -51,7 +51,7 @@ class ExportTest {
     }
 
     @Test
-    void theListHasALineForEachFile() {
+    void listsOneLinePerFile() {
         assertThat(export()).isEqualTo(ExitCode.OK);
         List<String> lines = world.out().lines().toList();
         assertThat(lines).hasSize(1 + 46);
@@ -62,7 +62,7 @@ class ExportTest {
     }
 
     @Test
-    void asJsonItIsAnObjectALine() {
+    void listsOneJsonObjectPerLine() {
         assertThat(export("-o=json", "-deleted")).isEqualTo(ExitCode.OK);
         List<JsonNode> files = world.out().lines().map(JSON::readTree).toList();
         assertThat(files).hasSize(49);
@@ -74,34 +74,34 @@ class ExportTest {
 
     @ParameterizedTest
     @CsvSource({"plain,plain_12,plain,12", "legacy,legacy_12,plain,12", "ttl,ttl_18,ttl,18", "vacuumed,vacuumed_23,vacuumed,23"})
-    void theArchiveHoldsEveryContent(String set, String base, String answers, String id) throws IOException {
-        VolumesOnDisk.load(world, set, base);
+    void archiveContainsEveryFile(String set, String base, String expectedSet, String id) throws IOException {
+        VolumeFixtures.load(world, set, base);
         Map<String, ByteBuffer> expected = new TreeMap<>();
-        VolumesOnDisk.contents(world.disk, base, answers).forEach((fid, content) -> expected.put("x/" + fid, content));
+        VolumeFixtures.contents(world.disk, base, expectedSet).forEach((fid, content) -> expected.put("x/" + fid, content));
 
         assertThat(world.run("export", "-dir=/data", "-collection=" + set, "-volumeId=" + id, "-o=/data/out.tar",
                 "-fileNameFormat=x/{{.Key}}")).isEqualTo(ExitCode.OK);
 
         Map<String, ByteBuffer> found = new TreeMap<>();
-        entries(VolumesOnDisk.bytes(world.disk, "out.tar"))
+        entries(VolumeFixtures.bytes(world.disk, "out.tar"))
                 .forEach((name, content) -> found.put(name.replaceFirst("\\.gz$", ""), content));
         assertThat(found).containsAllEntriesOf(expected);
-        assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("out.tar.part"))).isFalse();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("out.tar.part"))).isFalse();
         assertThat(world.out()).isEmpty();
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.dat")).isEqualTo(dat);
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(dat);
     }
 
     @Test
-    void namesFollowTheTemplateAndVersionsDoNotHideEachOther() throws IOException {
+    void namesFollowTemplateAndVersionsDoNotCollide() throws IOException {
         assertThat(export("-o=/data/out.tar", "-deleted")).isEqualTo(ExitCode.OK);
         assertThat(world.err()).contains("chunk manifest only: 12,");
-        Map<String, ByteBuffer> entries = entries(VolumesOnDisk.bytes(world.disk, "out.tar"));
+        Map<String, ByteBuffer> entries = entries(VolumeFixtures.bytes(world.disk, "out.tar"));
         assertThat(entries).hasSize(49).containsKeys("7_", "deleted/143400_238_first.bin");
         assertThat(entries.get("deleted/143400_238_first.bin").remaining()).isEqualTo(100);
     }
 
     @Test
-    void filesCanBeChosenByTimeAndNumber() {
+    void filtersByTimeAndLimit() {
         assertThat(export("-limit=3")).isEqualTo(ExitCode.OK);
         assertThat(world.out().lines()).hasSize(4);
         assertThat(export("-newer=2099-01-01T00:00:00", "-o=json")).isEqualTo(ExitCode.OK);
@@ -112,26 +112,26 @@ class ExportTest {
     }
 
     @Test
-    void whatCannotBeReadIsNamedAndLeftOut() throws IOException {
-        VolumesOnDisk.damage(world.disk, "plain_12.dat", 143_552 + 20 + 3);
+    void reportsAndSkipsUnreadableFiles() throws IOException {
+        VolumeFixtures.corrupt(world.disk, "plain_12.dat", 143_552 + 20 + 3);
         assertThat(export("-o=/data/out.tar")).isEqualTo(ExitCode.FAILED);
-        assertThat(entries(VolumesOnDisk.bytes(world.disk, "out.tar"))).hasSize(45);
+        assertThat(entries(VolumeFixtures.bytes(world.disk, "out.tar"))).hasSize(45);
         assertThat(world.err()).contains("skipped: ", "at 143552", "skipped 1 unreadable files");
     }
 
     @Test
-    void aVolumeWithoutAWholeIndexIsNotExportedInPart() throws IOException {
-        VolumesOnDisk.write(world.disk, "plain_12.idx", new byte[0]);
+    void failsOnCorruptOrMissingIndex() throws IOException {
+        VolumeFixtures.write(world.disk, "plain_12.idx", new byte[0]);
         assertThat(export()).isEqualTo(ExitCode.FAILED);
-        world.disk.delete(VolumesOnDisk.DATA.resolve("plain_12.idx"));
+        world.disk.delete(VolumeFixtures.DATA.resolve("plain_12.idx"));
         assertThat(export("-o=/data/out.tar")).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("plain_12.idx is corrupt; run weed fix", "plain_12.idx is missing; run weed fix");
         assertThat(world.out()).isEmpty();
-        assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("out.tar"))).isFalse();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("out.tar"))).isFalse();
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
+    void rejectsInvalidArguments() {
         assertThat(export("-o=out.zip")).isEqualTo(ExitCode.USAGE);
         assertThat(export("-newer=yesterday")).isEqualTo(ExitCode.USAGE);
         assertThat(export("-limit=-1")).isEqualTo(ExitCode.USAGE);

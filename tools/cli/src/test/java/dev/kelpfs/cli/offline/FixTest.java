@@ -26,15 +26,15 @@ class FixTest {
 
     @ParameterizedTest
     @CsvSource({"plain,plain_12,plain", "legacy,legacy_12,plain", "ttl,ttl_18,ttl", "vacuumed,vacuumed_23,vacuumed"})
-    void anIndexMadeAnewFindsEveryFile(String set, String base, String answers) throws IOException {
-        VolumesOnDisk.load(world, set, base);
-        Map<String, ByteBuffer> before = VolumesOnDisk.contents(world.disk, base, answers);
+    void rebuiltIndexFindsEveryFile(String set, String base, String expectedSet) throws IOException {
+        VolumeFixtures.load(world, set, base);
+        Map<String, ByteBuffer> before = VolumeFixtures.contents(world.disk, base, expectedSet);
         assertThat(before).isNotEmpty();
-        VolumesOnDisk.write(world.disk, base + ".idx", new byte[0]);
+        VolumeFixtures.write(world.disk, base + ".idx", new byte[0]);
 
         assertThat(world.run("fix", "/data/" + base + ".dat")).isEqualTo(ExitCode.OK);
 
-        Map<String, ByteBuffer> after = VolumesOnDisk.contents(world.disk, base, answers);
+        Map<String, ByteBuffer> after = VolumeFixtures.contents(world.disk, base, expectedSet);
         // Without the old index, an empty record is indistinguishable from a deletion; the tool reports this.
         before.values().removeIf(content -> !content.hasRemaining());
         assertThat(after).isEqualTo(before);
@@ -42,71 +42,71 @@ class FixTest {
     }
 
     @Test
-    void aGoodIndexStaysTheSameByteForByte() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        byte[] before = VolumesOnDisk.bytes(world.disk, "plain_12.idx");
+    void validIndexIsRebuiltIdentically() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        byte[] before = VolumeFixtures.bytes(world.disk, "plain_12.idx");
         assertThat(world.run("fix", "-o=json", "/data")).isEqualTo(ExitCode.OK);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.idx")).isEqualTo(before);
-        JsonNode told = new JsonMapper().readTree(world.out());
-        assertThat(told.get("volume").asInt()).isEqualTo(12);
-        assertThat(told.get("rows").asInt()).isEqualTo(before.length / 16);
-        assertThat(told.get("liveFiles").asInt()).isEqualTo(46);
-        assertThat(told.get("guesses").asInt()).isZero();
-        assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("plain_12.idx.tmp"))).isFalse();
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.idx")).isEqualTo(before);
+        JsonNode report = new JsonMapper().readTree(world.out());
+        assertThat(report.get("volume").asInt()).isEqualTo(12);
+        assertThat(report.get("rows").asInt()).isEqualTo(before.length / 16);
+        assertThat(report.get("liveFiles").asInt()).isEqualTo(46);
+        assertThat(report.get("guesses").asInt()).isZero();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("plain_12.idx.tmp"))).isFalse();
         assertThat(world.err()).isEmpty();
     }
 
     @Test
-    void anEmptyFileWithoutAnyIndexIsAGuessThatIsTold() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        world.disk.delete(VolumesOnDisk.DATA.resolve("plain_12.idx"));
+    void reportsAmbiguousEmptyRecords() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        world.disk.delete(VolumeFixtures.DATA.resolve("plain_12.idx"));
         assertThat(world.run("fix", "/data/plain_12.dat")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).contains("45 live files");
         assertThat(world.err()).contains("1 empty records were treated as deletions");
     }
 
     @Test
-    void damageKeepsTheOldIndexUnlessItIsIgnored() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        VolumesOnDisk.damage(world.disk, "plain_12.dat", INSIDE_A_RECORD);
-        byte[] before = VolumesOnDisk.bytes(world.disk, "plain_12.idx");
+    void corruptionKeepsOldIndexUnlessIgnored() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        VolumeFixtures.corrupt(world.disk, "plain_12.dat", INSIDE_A_RECORD);
+        byte[] before = VolumeFixtures.bytes(world.disk, "plain_12.idx");
 
         assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.idx")).isEqualTo(before);
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.idx")).isEqualTo(before);
         assertThat(world.err()).contains("plain_12 was not fixed", "-ignoreError", "corrupt: the record for key ", "at offset 143552");
 
         assertThat(world.run("fix", "-ignoreError", "-o=json", "/data")).isEqualTo(ExitCode.OK);
-        JsonNode told = new JsonMapper().readTree(world.out());
-        assertThat(told.get("rebuilt").asBoolean()).isTrue();
-        assertThat(told.get("damages").asInt()).isEqualTo(1);
+        JsonNode report = new JsonMapper().readTree(world.out());
+        assertThat(report.get("rebuilt").asBoolean()).isTrue();
+        assertThat(report.get("damages").asInt()).isEqualTo(1);
     }
 
     @Test
-    void withoutDeletionsOnlyLiveRowsAreLeftAndNothingComesBack() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        Map<String, ByteBuffer> before = VolumesOnDisk.contents(world.disk, "plain_12", "plain");
+    void omittingDeletionsDoesNotResurrectFiles() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        Map<String, ByteBuffer> before = VolumeFixtures.contents(world.disk, "plain_12", "plain");
         assertThat(world.run("fix", "-includeDeleted=false", "/data")).isEqualTo(ExitCode.OK);
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.idx").length).isLessThan(51 * 16);
-        assertThat(VolumesOnDisk.contents(world.disk, "plain_12", "plain")).isEqualTo(before);
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.idx").length).isLessThan(51 * 16);
+        assertThat(VolumeFixtures.contents(world.disk, "plain_12", "plain")).isEqualTo(before);
     }
 
     @Test
-    void oneVolumeThatCannotBeFixedDoesNotStopTheOthers() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        VolumesOnDisk.load(world, "ttl", "ttl_18");
-        VolumesOnDisk.write(world.disk, "3.dat", new byte[4]);
-        VolumesOnDisk.write(world.disk, "5.vif", "{\"files\":[{}]}".getBytes(StandardCharsets.US_ASCII));
-        VolumesOnDisk.write(world.disk, "5.dat", VolumesOnDisk.bytes(world.disk, "plain_12.dat"));
+    void continuesAfterUnfixableVolume() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        VolumeFixtures.load(world, "ttl", "ttl_18");
+        VolumeFixtures.write(world.disk, "3.dat", new byte[4]);
+        VolumeFixtures.write(world.disk, "5.vif", "{\"files\":[{}]}".getBytes(StandardCharsets.US_ASCII));
+        VolumeFixtures.write(world.disk, "5.dat", VolumeFixtures.bytes(world.disk, "plain_12.dat"));
         assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
         assertThat(world.out()).contains("plain_12: rebuilt index", "ttl_18: rebuilt index", "2 volumes fixed, 2 not fixed");
         assertThat(world.err()).contains("3 was not fixed: /data/3.dat is too short for a superblock (4 bytes)", "5 was not fixed: /data/5.vif");
-        assertThat(world.disk.exists(VolumesOnDisk.DATA.resolve("5.idx"))).isFalse();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("5.idx"))).isFalse();
     }
 
     @Test
-    void directoriesCanBeNarrowedDown() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        VolumesOnDisk.load(world, "ttl", "ttl_18");
+    void filtersByCollectionAndVolumeId() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        VolumeFixtures.load(world, "ttl", "ttl_18");
         assertThat(world.run("fix", "-collection=ttl", "/data")).isEqualTo(ExitCode.OK);
         assertThat(world.run("fix", "-volumeId=12", "/data")).isEqualTo(ExitCode.OK);
         assertThat(world.out().lines().map(line -> line.replaceAll(":.*", ""))).containsExactly("ttl_18", "plain_12");
@@ -116,11 +116,11 @@ class FixTest {
 
     @Test
     @Timeout(60)
-    void aDirectoryInUseIsLeftAloneAndThatIsSaidAtOnce() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
-        byte[] before = VolumesOnDisk.bytes(world.disk, "plain_12.dat");
+    void failsFastOnLockedDirectory() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
+        byte[] before = VolumeFixtures.bytes(world.disk, "plain_12.dat");
         world.ticker = () -> 0; // The clock is frozen, so a timed wait would never expire.
-        try (DiskLock server = world.disk.lock(VolumesOnDisk.DATA.resolve(DirectoryLock.FILE_NAME), "process 4711")) {
+        try (DiskLock server = world.disk.lock(VolumeFixtures.DATA.resolve(DirectoryLock.FILE_NAME), "process 4711")) {
             assertThat(server).isNotNull();
             assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
             assertThat(world.run("compact", "-dir=/data", "-collection=plain", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
@@ -128,12 +128,12 @@ class FixTest {
         }
         assertThat(world.err().lines()).hasSize(3).allMatch(line -> line.contains("process 4711; stop the volume server"));
         assertThat(world.out()).isEmpty();
-        assertThat(VolumesOnDisk.bytes(world.disk, "plain_12.dat")).isEqualTo(before);
+        assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(before);
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() throws IOException {
-        VolumesOnDisk.load(world, "plain", "plain_12");
+    void rejectsInvalidArguments() throws IOException {
+        VolumeFixtures.load(world, "plain", "plain_12");
         assertThat(world.run("fix")).isEqualTo(ExitCode.OK);
         assertThat(world.err()).contains("nothing to do");
         assertThat(world.run("fix", "/data/plain_12.idx")).isEqualTo(ExitCode.USAGE);

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the progress output of the offline tools on a terminal and in a pipe. */
 class OfflineProgressTest {
-    private static final String START_OF_EMPTY_LINE = "\r\u001b[K";
+    private static final String CLEAR_LINE = "\r\u001b[K";
 
     /** Runs a tool with a clock that advances by one second on every read. */
     private static FakeWorld run(boolean onTerminal, String commandLine) throws IOException {
         FakeWorld world = new FakeWorld();
-        VolumesOnDisk.load(world, "plain", "plain_12");
+        VolumeFixtures.load(world, "plain", "plain_12");
         AtomicLong nanos = new AtomicLong();
         world.progressTicker = () -> nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         world.onTerminal = onTerminal;
@@ -35,23 +35,23 @@ class OfflineProgressTest {
         "compact -dir=/data -collection=plain -volumeId=12 -commit -o=json,compacting plain_12: ,of 1",
         "export -dir=/data -collection=plain -volumeId=12 -o=/data/x.tar,exporting plain_12: 10,of 51",
         "export -dir=/data -collection=plain -volumeId=12 -o=-,exporting plain_12: 10,of 51"})
-    void aTerminalSeesALineThatGoesAgainAndAPipeLinesThatStay(String commandLine, String start, String total) throws IOException {
+    void progressIsTransientOnTerminalAndLineBasedInPipe(String commandLine, String start, String total) throws IOException {
         String shown = withoutMessages(run(true, commandLine).err());
         List<String> states = Arrays.stream(shown.split("\r\u001b\\[K", -1)).filter(state -> !state.isEmpty()).toList();
-        assertThat(shown).startsWith(START_OF_EMPTY_LINE).endsWith(START_OF_EMPTY_LINE).doesNotContain("\n");
+        assertThat(shown).startsWith(CLEAR_LINE).endsWith(CLEAR_LINE).doesNotContain("\n");
         assertThat(states).isNotEmpty().anyMatch(state -> state.startsWith(start)).allMatch(state -> state.contains(total));
         FakeWorld piped = run(false, commandLine);
         String work = states.getFirst().split(":")[0];
         String line = commandLine.contains("-o=json") ? "{\"progress\":\"" + work + "\"," : work + ": ";
         assertThat(withoutMessages(piped.err()).lines()).allMatch(each -> each.startsWith(line));
-        assertThat(piped.out().contains(START_OF_EMPTY_LINE)).as("progress in the output").isFalse();
+        assertThat(piped.out().contains(CLEAR_LINE)).as("progress in the output").isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({
         "export -dir=/data -collection=plain -volumeId=12",
         "export -dir=/data -collection=plain -volumeId=12 -o=json"})
-    void aListIsItsOwnProgress(String commandLine) throws IOException {
+    void listingShowsNoProgress(String commandLine) throws IOException {
         assertThat(run(true, commandLine).err()).isEmpty();
     }
 

@@ -12,16 +12,16 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
 
 class TarWriterTest {
-    private static final long LATE = 20_000_000_000L;
+    private static final long FAR_FUTURE_SECONDS = 20_000_000_000L;
 
     @Test
-    void anotherLibraryReadsNamesSizesAndTimes() throws Exception {
+    void archiveIsReadableByCommonsCompress() throws Exception {
         List<String> names = List.of("a", "b".repeat(100), "c".repeat(101), "d/".repeat(400) + "e", "Grüße/日本", "f".repeat(87), "last");
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         TarWriter tar = new TarWriter(archive);
         for (int i = 0; i < names.size(); i++) {
             byte[] content = content(i);
-            tar.begin(names.get(i), content.length, LATE * i);
+            tar.begin(names.get(i), content.length, FAR_FUTURE_SECONDS * i);
             tar.write(content, 0, content.length / 2);
             tar.write(content, content.length / 2, content.length - content.length / 2);
         }
@@ -31,7 +31,7 @@ class TarWriterTest {
             for (int i = 0; i < names.size(); i++) {
                 TarArchiveEntry entry = in.getNextEntry();
                 assertThat(entry.getName()).isEqualTo(names.get(i));
-                assertThat(entry.getLastModifiedTime().toInstant()).isEqualTo(Instant.ofEpochSecond(LATE * i));
+                assertThat(entry.getLastModifiedTime().toInstant()).isEqualTo(Instant.ofEpochSecond(FAR_FUTURE_SECONDS * i));
                 assertThat(entry.isFile()).isTrue();
                 assertThat(entry.getMode() & 0777).isEqualTo(0644);
                 assertThat(in.readAllBytes()).isEqualTo(content(i));
@@ -46,7 +46,7 @@ class TarWriterTest {
     }
 
     @Test
-    void refusesFilesThatAreNotAsLongAsTheySay() throws Exception {
+    void rejectsSizeMismatch() throws Exception {
         TarWriter tar = new TarWriter(new ByteArrayOutputStream());
         tar.begin("a", 3, 0);
         assertThatThrownBy(() -> tar.write(new byte[4], 0, 4)).hasMessageContaining("longer");

@@ -44,19 +44,19 @@ enum Rule {
     }
 
     /** Returns whether the rule applies to clients of the given protocol. */
-    boolean holdsAt(Door door) {
+    boolean appliesTo(ProtocolAdapter protocol) {
         return switch (this) {
-            case POLICY, BUCKET_POLICY -> door.hasUsers();
+            case POLICY, BUCKET_POLICY -> protocol.hasUsers();
             // Filers do not enforce quotas: docs/s3.md, Quotas and limits.
-            case QUOTA -> door.name().startsWith("S3");
+            case QUOTA -> protocol.name().startsWith("S3");
             // S3 clients only add versions and delete markers, so nothing is lost. LockTest covers what is rejected.
-            case OBJECT_LOCK -> !door.name().startsWith("S3");
+            case OBJECT_LOCK -> !protocol.name().startsWith("S3");
             default -> true;
         };
     }
 
-    boolean refuses(Operation operation) {
-        boolean writes = operation.to.startsWith(Cell.RULED);
+    boolean rejects(Operation operation) {
+        boolean writes = operation.to.startsWith(Cell.RULE_PREFIX);
         boolean removes = !operation.from.isEmpty() && !operation.copies() && !operation.from.startsWith("out");
         boolean replaces = operation.to.equals("a/in/old");
         return switch (this) {

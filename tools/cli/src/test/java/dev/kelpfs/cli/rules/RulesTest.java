@@ -28,33 +28,33 @@ class RulesTest {
     private static final String CELLS = System.getProperty("kelp.cells", ".*");
 
     @Test
-    void everyRuleHoldsAtEveryDoor() throws Exception {
-        SyncCount syncs = new SyncCount(RealDisk.create());
-        try (TestDirectory directory = TestDirectory.create("rules"); RuledCluster cluster = new RuledCluster(directory, syncs)) {
+    void enforcesEveryRuleOnEveryProtocol() throws Exception {
+        SyncCountingDisk syncs = new SyncCountingDisk(RealDisk.create());
+        try (TestDirectory directory = TestDirectory.create("rules"); AllProtocolsCluster cluster = new AllProtocolsCluster(directory, syncs)) {
             List<Cell> cells = new ArrayList<>();
-            for (Door door : cluster.doors()) {
+            for (ProtocolAdapter protocol : cluster.protocols()) {
                 for (Rule rule : Rule.values()) {
-                    if (!rule.holdsAt(door)) continue;
-                    for (Operation operation : EnumSet.complementOf(EnumSet.copyOf(door.lacks()))) {
-                        Cell cell = new Cell(rule, door, operation);
+                    if (!rule.appliesTo(protocol)) continue;
+                    for (Operation operation : EnumSet.complementOf(EnumSet.copyOf(protocol.unsupported()))) {
+                        Cell cell = new Cell(rule, protocol, operation);
                         if (cell.toString().matches(CELLS)) cells.add(cell);
                     }
                 }
             }
-            RuledFiles files = new RuledFiles(cluster);
+            CellFiles files = new CellFiles(cluster);
             files.prepare(cells);
-            Results results = new Results(cluster, files);
-            List<String> wrong = new ArrayList<>();
+            RuleEffects results = new RuleEffects(cluster, files);
+            List<String> violations = new ArrayList<>();
             for (Cell cell : cells) {
                 long before = syncs.count();
                 String problem = run(files, cell, results);
                 boolean mustSync = cell.rule() == Rule.SYNCED
-                        && cell.operation().to.startsWith(Cell.RULED) && cell.operation().storesData();
+                        && cell.operation().to.startsWith(Cell.RULE_PREFIX) && cell.operation().storesData();
                 if (problem.isEmpty() && mustSync && syncs.count() == before) problem = "was not synced";
-                if (!problem.isEmpty()) wrong.add(cell + ": " + problem);
+                if (!problem.isEmpty()) violations.add(cell + ": " + problem);
             }
-            wrong.addAll(results.wrong());
-            assertThat(wrong).as("violations in %d cells", cells.size()).isEmpty();
+            violations.addAll(results.violations());
+            assertThat(violations).as("violations in %d cells", cells.size()).isEmpty();
         }
     }
 
@@ -63,42 +63,42 @@ class RulesTest {
      *
      * @return the violation, or an empty string if there is none
      */
-    private static String run(RuledFiles files, Cell cell, Results results) throws Exception {
+    private static String run(CellFiles files, Cell cell, RuleEffects results) throws Exception {
         Operation operation = cell.operation();
         Map<String, Entry> old = cell.rule() == Rule.KEPT_DATA ? files.in(cell) : Map.of();
-        String refusal = "";
+        String rejection = "";
         try {
             String from = operation.from.isEmpty() ? "" : cell.directory() + operation.from;
             String to = operation.to.isEmpty() ? "" : cell.directory() + operation.to;
-            cell.door().run(operation, from, to);
-        } catch (RefusedException refused) {
-            refusal = refused.getMessage();
+            cell.protocol().run(operation, from, to);
+        } catch (RejectedException rejected) {
+            rejection = rejected.getMessage();
         } catch (IOException | RuntimeException failed) {
             return "failed: " + failed;
         }
-        boolean isRefused = !refusal.isEmpty();
-        boolean isExpected = isRefused != cell.isAllowed() || cell.mayBeRefused();
-        if (isRefused && !isExpected) return "rejected, " + refusal;
-        if (cell.rule() == Rule.OTHER_NAME && !files.isUnchangedElsewhere(cell)) return "modified a hard link to a write-once file";
+        boolean isRejected = !rejection.isEmpty();
+        boolean isExpected = isRejected != cell.isAllowed() || cell.mayBeRejected();
+        if (isRejected && !isExpected) return "rejected, " + rejection;
+        if (cell.rule() == Rule.OTHER_NAME && !files.isLinkUnchanged(cell)) return "modified a hard link to a write-once file";
         Map<String, Entry> now = files.in(cell);
         Map<String, String> found = new TreeMap<>();
         for (String path : now.keySet()) found.put(path, files.content(now.get(path)));
         Map<String, String> before = Cell.filesBefore();
-        boolean isRight = found.equals(isRefused ? before : operation.apply(before));
-        if (!isRight || !isExpected) return (isRefused ? "rejected" : "succeeded") + ", and the files are " + found;
-        if (!isRefused) results.add(cell, old, now);
+        boolean filesMatch = found.equals(isRejected ? before : operation.apply(before));
+        if (!filesMatch || !isExpected) return (isRejected ? "rejected" : "succeeded") + ", and the files are " + found;
+        if (!isRejected) results.add(cell, old, now);
         return "";
     }
 
     @Test
-    void everyOperationOfS3HasItsCells() {
+    void coversEveryS3WriteOperation() {
         assertThat(Stream.of(S3Operation.values()).filter(S3Operation::isRequest)
                 .filter(each -> each.action() == ActionKind.WRITE && !each.name().contains("BUCKET")))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(S3Door.OPERATIONS.stream(), S3Door.OF_ATTRIBUTES.stream()).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(S3Adapter.OPERATIONS.stream(), S3Adapter.ATTRIBUTE_OPERATIONS.stream()).toList());
     }
 
     @Test
-    void everyRuleOfPathsHasItsCells() {
+    void coversEveryPathRuleField() {
         assertThat(FilerConf.PathConf.getDescriptor().getFields()).extracting(FieldDescriptor::getName).containsExactlyInAnyOrderElementsOf(
                 Stream.concat(Stream.of("location_prefix"), Stream.of(Rule.values()).flatMap(rule -> rule.fields.stream())).toList());
     }

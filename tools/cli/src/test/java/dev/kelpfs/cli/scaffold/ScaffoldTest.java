@@ -37,13 +37,13 @@ class ScaffoldTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "filer", "notification", "replication", "security", "master", "volume", "shell", "credential", "admin"})
-    void everySampleIsReadWithoutAWord(String name) {
+    void everySampleLoadsWithoutWarnings(String name) {
         assertThat(world.run("scaffold", "-config=" + name)).isEqualTo(ExitCode.OK);
         assertThat(world.out()).startsWith("# " + name + ".toml: ");
         assertThat(load(name, world.out()).warnings()).isEmpty();
         String uncommented = world.out().replaceAll("(?m)^#(?=\\[|[a-zA-Z_.]+ = )", "");
-        boolean isWhole = !uncommented.contains("\"\"\"");
-        Configuration all = load(name, isWhole ? uncommented : world.out());
+        boolean isComplete = !uncommented.contains("\"\"\"");
+        Configuration all = load(name, isComplete ? uncommented : world.out());
         assertThat(all.warnings()).as("with the commented-out settings enabled").isEmpty();
         assertThat(all.keysInFiles()).as("samples must contain only supported keys").allMatch(ScaffoldTest::isRead);
     }
@@ -54,7 +54,7 @@ class ScaffoldTest {
     }
 
     @Test
-    void theDefaultsAreThoseOfTheServers() throws Exception {
+    void samplesMatchServerDefaults() throws Exception {
         Configuration master = load("master", ScaffoldCommand.sample("master"));
         assertThat(master.integer("master.volume_growth.copy_1", 0)).isEqualTo(7);
         assertThat(master.number("master.volume_growth.threshold", 0)).isEqualTo(0.9);
@@ -64,7 +64,7 @@ class ScaffoldTest {
     }
 
     @Test
-    void aLoginThatIsNotWholeStopsTheStart() throws Exception {
+    void incompleteLoginFailsStartup() throws Exception {
         assertThat(ProviderLogin.all(load("security", ScaffoldCommand.sample("security")), file -> Optional.empty())).isEmpty();
         String login = "[console.login.staff]\nissuer = \"https://id.example.com\"\n";
         assertThatThrownBy(() -> ProviderLogin.all(load("security", login), file -> Optional.empty()))
@@ -75,7 +75,7 @@ class ScaffoldTest {
 
     /** Falling back to another store would make the filer appear empty. */
     @Test
-    void aDatabaseThatIsNotBuiltStopsTheStart() {
+    void unsupportedDatabaseFailsStartup() {
         for (String section : List.of("hbase", "tikv")) {
             assertThatThrownBy(() -> FilerKeys.database(load("filer", "[" + section + "]\nenabled = true")))
                     .hasMessageContainingAll(section + ".enabled", "[cassandra2]");
@@ -84,7 +84,7 @@ class ScaffoldTest {
     }
 
     @Test
-    void aStoreForOnePathNeedsADatabaseForTheOthers() throws Exception {
+    void pathSpecificStoreRequiresDefaultDatabase() throws Exception {
         String archive = "[redis2.archive]\nlocation = \"/archive/\"\nenabled = ";
         Configuration both = load("filer", "[cassandra2]\nenabled = true\n" + archive + "true");
         assertThat(FilerKeys.database(both)).contains("cassandra2");
@@ -98,7 +98,7 @@ class ScaffoldTest {
     }
 
     @Test
-    void aFileIsWrittenButNeverReplaced(@TempDir Path directory) throws Exception {
+    void writesFileButNeverOverwrites(@TempDir Path directory) throws Exception {
         Path place = directory.resolve("etc/kelp");
         assertThat(world.run("scaffold", "-config=security", "-output=" + place)).isEqualTo(ExitCode.OK);
         assertThat(place.resolve("security.toml")).content().isEqualTo(ScaffoldCommand.sample("security"));
@@ -110,7 +110,7 @@ class ScaffoldTest {
     }
 
     @Test
-    void aFileThatCannotBeWrittenIsAFailureWithTheReason(@TempDir Path directory) throws Exception {
+    void reportsWhyFileCannotBeWritten(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "mine");
         assertThat(world.run("scaffold", "-config=security", "-output=" + file)).isEqualTo(ExitCode.FAILED);
         assertThat(world.err()).contains("weed scaffold: " + file + ": file exists");
@@ -122,7 +122,7 @@ class ScaffoldTest {
     }
 
     @Test
-    void anUnknownNameListsTheKnownOnes() {
+    void unknownConfigListsValidNames() {
         assertThat(world.run("scaffold", "-config=../x")).isEqualTo(ExitCode.USAGE);
         assertThat(world.err()).contains("need a valid -config option: one of filer, notification");
     }

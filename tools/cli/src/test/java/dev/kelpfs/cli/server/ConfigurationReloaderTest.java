@@ -50,7 +50,7 @@ class ConfigurationReloaderTest {
     }
 
     @Test
-    void settingsThatCanBeReadReachAllServersAndOthersNone() throws Exception {
+    void appliesValidSettingsToAllServersAndInvalidToNone() throws Exception {
         file("");
         try (ConfigurationReloader reload = new ConfigurationReloader(read(), "10.0.0.1", Ticker.system())) {
             add(reload, "a");
@@ -73,7 +73,7 @@ class ConfigurationReloaderTest {
     }
 
     @Test
-    void aServerThatStartsWhileSettingsChangeHasTheNewOnes() throws Exception {
+    void serverAddedAfterReloadGetsNewSettings() throws Exception {
         try (ConfigurationReloader reload = new ConfigurationReloader(read(), "10.0.0.1", Ticker.system())) {
             file("[guard]\nwhite_list = \"10.0.0.2\"");
             reload.run();
@@ -83,7 +83,7 @@ class ConfigurationReloaderTest {
     }
 
     @Test
-    void certificatesAreReadAgainByThemselves() throws Exception {
+    void reloadsCertificatesAutomatically() throws Exception {
         TestAuthority authority = TestAuthority.named("kelp test");
         world.environment.put("WEED_TLS_CERT_REFRESH_INTERVAL", "10ms");
         file("[https.volume]\ncert = \"v.crt\"\nkey = \"v.key\"\n");
@@ -105,7 +105,7 @@ class ConfigurationReloaderTest {
 
     /** Regression test: the page had no sections for the filer and S3, so they served plaintext gRPC. */
     @Test
-    void theDocumentedFileEncryptsEveryPort() throws Exception {
+    void documentedConfigEncryptsEveryPort() throws Exception {
         String page = Files.readString(Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/security.md"));
         file(page.lines().filter(line -> line.matches(" {4}(\\[|\\w+ = ).*")).map(String::strip).collect(Collectors.joining("\n")));
         TestAuthority authority = TestAuthority.named("kelp test");
@@ -127,16 +127,16 @@ class ConfigurationReloaderTest {
     }
 
     @Test
-    void whatCannotWorkStopsTheStart() {
-        assertRefused("[https.volume]\ncert = \"v.crt\"\nkey = \"v.key\"\n", "v.crt", "does not exist", "line 2");
-        assertRefused("[https.volume]\nkey = \"v.key\"\n", "https.volume.cert is not");
-        assertRefused("[tls]\nmin_version = \"SSL 2\"\n", "SSL 2");
-        assertRefused("[guard", "not valid TOML");
+    void invalidSettingsFailStartup() {
+        assertRejected("[https.volume]\ncert = \"v.crt\"\nkey = \"v.key\"\n", "v.crt", "does not exist", "line 2");
+        assertRejected("[https.volume]\nkey = \"v.key\"\n", "https.volume.cert is not");
+        assertRejected("[tls]\nmin_version = \"SSL 2\"\n", "SSL 2");
+        assertRejected("[guard", "not valid TOML");
         world.environment.put("WEED_TLS_CERT_REFRESH_INTERVAL", "often");
-        assertRefused("", "WEED_TLS_CERT_REFRESH_INTERVAL", "often");
+        assertRejected("", "WEED_TLS_CERT_REFRESH_INTERVAL", "often");
     }
 
-    private void assertRefused(String text, String... expected) {
+    private void assertRejected(String text, String... expected) {
         file(text);
         assertThatThrownBy(this::read).isInstanceOf(StartException.class).hasMessageContainingAll(expected);
     }

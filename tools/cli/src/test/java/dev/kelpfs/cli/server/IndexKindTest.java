@@ -36,13 +36,13 @@ class IndexKindTest {
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
     @BeforeEach
-    void listen() {
+    void attachAppender() {
         log.start();
         logger.addAppender(log);
     }
 
     @AfterEach
-    void listenNoMore() {
+    void detachAppender() {
         logger.detachAppender(log);
     }
 
@@ -63,7 +63,7 @@ class IndexKindTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"leveldb", "leveldbMedium", "leveldbLarge"})
-    void anotherKindIsAcceptedAndSaidToBeInMemory(String kind) throws StartException {
+    void acceptsOtherKindsWithWarning(String kind) throws StartException {
         startVolume("-dir=/a", "-index=" + kind);
         startServer("-dir=/a", "-volume.index=" + kind);
         assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage).containsExactly(
@@ -73,7 +73,7 @@ class IndexKindTest {
     }
 
     @Test
-    void memoryIsNothingToTalkAbout() throws StartException {
+    void memoryKindLogsNothing() throws StartException {
         startVolume("-dir=/a", "-index=memory");
         startVolume("-dir=/a");
         startServer("-dir=/a");
@@ -81,7 +81,7 @@ class IndexKindTest {
     }
 
     @Test
-    void whatIsNoKindIsRefused() {
+    void rejectsUnknownKind() {
         assertThatThrownBy(() -> startVolume("-dir=/a", "-index=tape")).isInstanceOf(StartException.class)
                 .hasMessage("-index must be one of memory, leveldb, leveldbMedium, leveldbLarge, got \"tape\"");
         assertThatThrownBy(() -> startServer("-dir=/a", "-volume.index=")).isInstanceOf(StartException.class)

@@ -19,24 +19,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MaintenanceScriptsTest {
     /** The command requires the admin lock, which the script does not take explicitly. */
     @Test
-    void theLeaderRunsThem(TestDirectory directory) throws Exception {
+    void leaderRunsScripts(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             cluster.startServer("v", "rack");
             SeaweedGrpc.newBlockingStub(cluster.channels().to(cluster.masterAddress()))
                     .assign(AssignRequest.newBuilder().setCount(1).setCollection("old").build());
             assertThat(cluster.shell("collection.list").out()).contains("old");
-            Maintenance usual = Maintenance.DEFAULT;
-            Maintenance settings = new Maintenance(usual.garbageThreshold(), usual.parallelVacuumsPerServer(),
-                    "\n  collection.delete -collection=old -apply\n", 17, usual.repair(), usual.encoding());
-            try (MaintenanceScripts scripts = MaintenanceScripts.start(cluster.masterServer(), settings, quick(cluster.environment()))) {
+            Maintenance base = Maintenance.DEFAULT;
+            Maintenance settings = new Maintenance(base.garbageThreshold(), base.parallelVacuumsPerServer(),
+                    "\n  collection.delete -collection=old -apply\n", 17, base.repair(), base.encoding());
+            try (MaintenanceScripts scripts = MaintenanceScripts.start(cluster.masterServer(), settings, accelerated(cluster.environment()))) {
                 assertThat(scripts).isNotNull();
-                Await.until("the collection is deleted", Await.LONGEST, () -> !cluster.shell("collection.list").out().contains("old"));
+                Await.until("the collection is deleted", Await.MAX_TIMEOUT, () -> !cluster.shell("collection.list").out().contains("old"));
             }
         }
     }
 
     /** Returns an environment in which minutes of sleep take milliseconds. */
-    private static ServerEnvironment quick(ServerEnvironment usual) {
+    private static ServerEnvironment accelerated(ServerEnvironment base) {
         Ticker ticker = new Ticker() {
             @Override
             public long nanos() {
@@ -48,7 +48,7 @@ class MaintenanceScriptsTest {
                 Ticker.system().sleep(time.dividedBy(10_000));
             }
         };
-        return new ServerEnvironment(usual.clock(), ticker, usual.random(), usual.disk(), usual.http(), usual.rpc(), usual.metrics(),
-                usual.tls(), usual.fatal());
+        return new ServerEnvironment(base.clock(), ticker, base.random(), base.disk(), base.http(), base.rpc(), base.metrics(),
+                base.tls(), base.fatal());
     }
 }

@@ -83,14 +83,14 @@ class PluginStoreTest extends FilerStoreContract {
         Files.writeString(place.resolve("filer.toml"), settings);
         Configuration configuration =
                 new ConfigurationLoader(new ConfigurationDirectory(List.of(place)), FILES, Map.of(), ConfigurationKeys.ALL)
-                        .loadIntact(List.of("filer"), Configuration.of(Map.of()));
+                        .loadStrict(List.of("filer"), Configuration.of(Map.of()));
         assertThat(configuration.warnings()).isEmpty();
         return StoreLibraries.choice(FilerKeys.database(configuration).orElseThrow(), configuration, FILES);
     }
 
     /** A plugin's classes and library versions are isolated from Kelp's. */
     @Test
-    void seesOnlyWhatIsPublished() throws Exception {
+    void pluginSeesOnlyPublicApi() throws Exception {
         ClassLoader drivers = choice(directory.path(), "[plugin.jdbc]\nenabled = true\n").drivers();
         assertThat(drivers.loadClass("org.sqlite.JDBC")).isNotEqualTo(Class.forName("org.sqlite.JDBC"));
         assertThat(drivers.loadClass(FilerStore.class.getName())).isEqualTo(FilerStore.class);
@@ -98,7 +98,7 @@ class PluginStoreTest extends FilerStoreContract {
     }
 
     @Test
-    void takesNoProgramsOfEverybody() throws Exception {
+    void rejectsWorldWritablePluginDirectory() throws Exception {
         Path place = Files.createDirectories(directory.resolve("shared"));
         Path plugins = Files.createDirectory(place.resolve("plugins"));
         Files.setPosixFilePermissions(plugins, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -107,7 +107,7 @@ class PluginStoreTest extends FilerStoreContract {
     }
 
     @Test
-    void saysWhereAPluginIsMissing() throws Exception {
+    void reportsWhereMissingPluginIsExpected() throws Exception {
         DatabaseChoice other = choice(directory.path(), "[plugin.other]\nenabled = true\n");
         assertThatThrownBy(other::open).isInstanceOf(IOException.class).hasMessageContainingAll("plugins", "[plugin.other]");
         Path empty = Files.createDirectories(directory.resolve("empty"));

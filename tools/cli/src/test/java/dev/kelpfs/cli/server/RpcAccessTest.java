@@ -14,7 +14,7 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.serving.RightsTables;
+import dev.kelpfs.serving.PermissionTables;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.TokenSettings;
@@ -51,7 +51,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests that every gRPC method on every server denies unauthenticated callers. */
 @ExtendWith(TestDirectories.class)
 class RpcAccessTest {
-    private static final SecuritySettings ELSEWHERE = SecuritySettings.OPEN.withWhiteList("10.1.2.3");
+    private static final SecuritySettings FOREIGN_WHITE_LIST = SecuritySettings.OPEN.withWhiteList("10.1.2.3");
     private static final TokenSettings KEY = TokenSettings.of("secret", "");
 
     private final ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
@@ -114,10 +114,10 @@ class RpcAccessTest {
     /** Returns the full names of a server's methods, obtained through server reflection. */
     private static List<String> methods(RpcChannels channels, Server server) throws Exception {
         List<String> methods = new ArrayList<>();
-        for (var service : ask(channels, server, ServerReflectionRequest.newBuilder().setListServices("")).getListServicesResponse()
+        for (var service : reflect(channels, server, ServerReflectionRequest.newBuilder().setListServices("")).getListServicesResponse()
                 .getServiceList()) {
             var request = ServerReflectionRequest.newBuilder().setFileContainingSymbol(service.getName());
-            for (ByteString file : ask(channels, server, request).getFileDescriptorResponse().getFileDescriptorProtoList()) {
+            for (ByteString file : reflect(channels, server, request).getFileDescriptorResponse().getFileDescriptorProtoList()) {
                 FileDescriptorProto described = FileDescriptorProto.parseFrom(file);
                 described.getServiceList().stream()
                         .filter(each -> service.getName().equals(described.getPackage() + "." + each.getName()))
@@ -128,19 +128,19 @@ class RpcAccessTest {
         return methods;
     }
 
-    private static ServerReflectionResponse ask(RpcChannels channels, Server server, ServerReflectionRequest.Builder request)
+    private static ServerReflectionResponse reflect(RpcChannels channels, Server server, ServerReflectionRequest.Builder request)
             throws Exception {
-        CompletableFuture<ServerReflectionResponse> answer = new CompletableFuture<>();
+        CompletableFuture<ServerReflectionResponse> response = new CompletableFuture<>();
         StreamObserver<ServerReflectionRequest> call =
                 ServerReflectionGrpc.newStub(channels.to(server.address())).serverReflectionInfo(new StreamObserver<>() {
                     @Override
                     public void onNext(ServerReflectionResponse message) {
-                        answer.complete(message);
+                        response.complete(message);
                     }
 
                     @Override
                     public void onError(Throwable failed) {
-                        answer.completeExceptionally(failed);
+                        response.completeExceptionally(failed);
                     }
 
                     @Override
@@ -149,26 +149,26 @@ class RpcAccessTest {
                     }
                 });
         call.onNext(request.build());
-        ServerReflectionResponse found = answer.get(60, TimeUnit.SECONDS);
+        ServerReflectionResponse found = response.get(60, TimeUnit.SECONDS);
         call.onCompleted();
         return found;
     }
 
     private void guard(SecuritySettings settings) {
-        servers.forEach(server -> server.guardBy(settings));
+        servers.forEach(server -> server.updateSecurity(settings));
     }
 
     @Test
-    void everyMethodIsClosedToStrangers(TestDirectory directory) throws Exception {
+    void everyMethodDeniesUnauthenticatedCallers(TestDirectory directory) throws Exception {
         start(directory);
         Map<Server, List<String>> methods = new LinkedHashMap<>();
-        try (RpcChannels stranger = new RpcChannels(rpc); RpcChannels known = new RpcChannels(rpc, ClientTls.NONE.withKey("secret"))) {
-            for (Server server : servers) methods.put(server, methods(stranger, server));
+        try (RpcChannels anonymous = new RpcChannels(rpc); RpcChannels authenticated = new RpcChannels(rpc, ClientTls.NONE.withKey("secret"))) {
+            for (Server server : servers) methods.put(server, methods(anonymous, server));
             assertThat(methods.values().stream().mapToInt(List::size).sum()).isGreaterThan(100);
 
             String forFile = new TokenKey("secret", 60, InstantSource.system()).sign("3,01637037d6");
             for (SecuritySettings settings : List.of(
-                    ELSEWHERE, ELSEWHERE.withVolumes(KEY), SecuritySettings.OPEN.withVolumes(KEY),
+                    FOREIGN_WHITE_LIST, FOREIGN_WHITE_LIST.withVolumes(KEY), SecuritySettings.OPEN.withVolumes(KEY),
                     SecuritySettings.OPEN.withVolumes(TokenSettings.of("", "secret")),
                     new SecuritySettings(TokenSettings.NONE, KEY, List.of()),
                     new SecuritySettings(TokenSettings.NONE, TokenSettings.of("", "secret"), List.of()))) {
@@ -176,36 +176,36 @@ class RpcAccessTest {
                 boolean isListOnly = !settings.whiteList().isEmpty();
                 for (Server server : servers) {
                     for (String method : methods.get(server)) {
-                        assertThat(call(stranger, server, method)).as("%s with %s", method, settings)
+                        assertThat(call(anonymous, server, method)).as("%s with %s", method, settings)
                                 .isEqualTo(isListOnly ? Code.PERMISSION_DENIED : Code.UNAUTHENTICATED);
                         if (!isListOnly) {
-                            assertThat(call(stranger, server, method, forFile)).as("%s with a file token", method)
+                            assertThat(call(anonymous, server, method, forFile)).as("%s with a file token", method)
                                     .isEqualTo(Code.UNAUTHENTICATED);
                         }
                     }
-                    Code ping = call(known, server, ping(methods.get(server)));
+                    Code ping = call(authenticated, server, ping(methods.get(server)));
                     assertThat(ping).as("caller with the key, with %s", settings).isEqualTo(isListOnly ? Code.PERMISSION_DENIED : Code.OK);
                 }
             }
 
             guard(SecuritySettings.OPEN.withVolumes(KEY).withWhiteList("127.0.0.0/8"));
             for (Server server : servers) {
-                assertThat(call(stranger, server, ping(methods.get(server)))).as("white-listed address").isEqualTo(Code.OK);
+                assertThat(call(anonymous, server, ping(methods.get(server)))).as("white-listed address").isEqualTo(Code.OK);
             }
             guard(new SecuritySettings(KEY, KEY, List.of("10.1.2.3"), true, List.of()));
             for (Server server : servers) {
-                assertThat(call(stranger, server, ping(methods.get(server)))).as("with a trusted network").isEqualTo(Code.OK);
+                assertThat(call(anonymous, server, ping(methods.get(server)))).as("with a trusted network").isEqualTo(Code.OK);
             }
             for (String method : List.of("AllocateVolume", "VolumeDelete", "CopyFile", "ReadNeedleBlob")) {
-                assertThat(call(stranger, servers.get(1), "volume_server_pb.VolumeServer/" + method)).as("as in SeaweedFS")
+                assertThat(call(anonymous, servers.get(1), "volume_server_pb.VolumeServer/" + method)).as("as in SeaweedFS")
                         .isEqualTo(Code.PERMISSION_DENIED);
             }
             for (List<String> whiteList : List.of(List.<String>of(), List.of("10.1.2.3"))) {
                 guard(new SecuritySettings(KEY, KEY, whiteList, true, List.of()));
                 for (String method : List.of("kelp_pb.RaftTransport/Exchange", "kelp_pb.Masters/Introduce", "kelp_pb.Masters/Join")) {
-                    assertThat(call(stranger, servers.get(0), method)).as("%s with a trusted network", method)
+                    assertThat(call(anonymous, servers.get(0), method)).as("%s with a trusted network", method)
                             .isIn(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED);
-                    assertThat(call(known, servers.get(0), method)).as("%s with the key", method)
+                    assertThat(call(authenticated, servers.get(0), method)).as("%s with the key", method)
                             .isNotIn(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED);
                 }
             }
@@ -213,12 +213,12 @@ class RpcAccessTest {
     }
 
     @Test
-    void everyRouteAsksAsItsRowSays(TestDirectory directory) throws Exception {
+    void everyRouteEnforcesItsPermissionTableEntry(TestDirectory directory) throws Exception {
         start(directory);
         List<String> kinds = List.of("master", "volume server", "filer");
         guard(new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.of("write", "read"), List.of("10.1.2.3")));
         for (int i = 0; i < kinds.size(); i++) {
-            for (Map.Entry<String, String> row : RightsTables.routes().get(kinds.get(i)).entrySet()) {
+            for (Map.Entry<String, String> row : PermissionTables.routes().get(kinds.get(i)).entrySet()) {
                 // Request a nonexistent file.
                 String path = row.getKey().replace("*", row.getKey().startsWith("/") ? "none" : "/3,01637037d6");
                 boolean isOpen = row.getValue().equals("anyone");
@@ -238,7 +238,7 @@ class RpcAccessTest {
     }
 
     @Test
-    void messagesAreAsLargeAsTheirMethodNeeds(TestDirectory directory) throws Exception {
+    void limitsMessageSizePerMethod(TestDirectory directory) throws Exception {
         start(directory);
         int entries = 5 << 20;
         try (RpcChannels channels = new RpcChannels(rpc)) {

@@ -62,14 +62,14 @@ class SettingsTest {
     }
 
     @Test
-    void miniIsReachedFromOtherMachinesOnlyWhenItIsToldTo() {
+    void miniListensOnLocalhostByDefault() {
         assertThat(MiniCommand.host("")).isEqualTo("localhost");
         assertThat(MiniCommand.host("127.0.0.1")).isEqualTo("127.0.0.1");
         assertThat(MiniCommand.host("0.0.0.0")).as("the detected address").isEmpty();
     }
 
     @Test
-    void aLeaderCallsAtLeastThreeTimesInAnElectionTimeout() throws StartException {
+    void leaderHeartbeatsAtLeastThreeTimesPerElectionTimeout() throws StartException {
         assertThat(master().peers().election().heartbeat()).isEqualTo(Duration.ofMillis(100));
         assertThat(master("-heartbeatInterval=20ms").peers().election().heartbeat()).isEqualTo(Duration.ofMillis(20));
         assertThat(master("-electionTimeout=3s").peers().election().heartbeat()).isEqualTo(Duration.ofMillis(300));
@@ -78,7 +78,7 @@ class SettingsTest {
     }
 
     @Test
-    void whatAServerAdvisesHasTheFlagsOfTheRunningCommand() {
+    void adviceUsesFlagNamesOfRunningCommand() {
         String advice = "is another server there? Choose another -port, or -ip, or read the well-known page";
         assertThat(ScopedFlags.rename(advice, "volume", new ServerCommand().flags())).isEqualTo(advice.replace("-port", "-volume.port"));
         assertThat(ScopedFlags.rename(advice, "volume", new VolumeCommand().flags())).isEqualTo(advice);
@@ -86,7 +86,7 @@ class SettingsTest {
 
     /** Regression test: gateways running with a filer had no certificates, because only the filer's were loaded. */
     @Test
-    void gatewaysBesideAFilerUseTheirOwnCertificates() throws StartException {
+    void embeddedGatewaysUseTheirOwnCertificates() throws StartException {
         assertThat(new FilerCommand().roles(invocation(new FilerCommand(), "-s3", "-webdav", "-sftp").flags()))
                 .containsOnly("filer", "s3", "webdav", "sftp");
         assertThat(new ServerCommand().roles(invocation(new ServerCommand(), "-s3").flags()))
@@ -95,7 +95,7 @@ class SettingsTest {
     }
 
     @Test
-    void masterDefaultsAreThoseOfItsRecord() throws StartException {
+    void masterFlagDefaultsMatchConfigDefaults() throws StartException {
         assertThat(master()).isEqualTo(MasterConfig.defaults("10.0.0.7", Path.of("/tmp")));
     }
 
@@ -108,7 +108,7 @@ class SettingsTest {
     }
 
     @Test
-    void aMasterFollowerListensOnItsOwnPortsAndFollowsWhoIsNamed() throws StartException {
+    void masterFollowerUsesOwnPortsAndGivenMasters() throws StartException {
         assertThat(follower()).isEqualTo(new MasterFollowerConfig(
                 new ServerSettings("10.0.0.7", Listeners.on("10.0.0.7", 9334)), List.of(ServerAddress.of("localhost", 9333))));
         List<ServerAddress> two = List.of(ServerAddress.of("a", 1), ServerAddress.of("b", 2));
@@ -127,13 +127,13 @@ class SettingsTest {
     }
 
     @Test
-    void volumeDefaultsAreThoseOfItsRecord() throws StartException {
+    void volumeFlagDefaultsMatchConfigDefaults() throws StartException {
         assertThat(volume())
                 .isEqualTo(VolumeServerConfig.defaults("10.0.0.7", List.of(DataDirectorySettings.of(Path.of("/tmp")))).withWarmsUp(true));
     }
 
     @Test
-    void theDocumentedFailoverLineNamesTheWholeProcessByTheMastersAddress() throws StartException {
+    void masterIpAppliesToWholeProcessInDocumentedFailoverCommand() throws StartException {
         CombinedSettings settings = server("-master.ip=localhost", "-master.port=9444", "-dir=/1", "-volume.port=8081",
                 "-master.peers=localhost:9444");
         MasterConfig master = settings.master().orElseThrow();
@@ -149,7 +149,7 @@ class SettingsTest {
     }
 
     @Test
-    void withBothAddressesEachGoesByItsOwn() throws StartException {
+    void masterAndVolumeUseSeparateAddressesIfBothGiven() throws StartException {
         CombinedSettings settings = server("-master.ip=m1", "-ip=v1", "-dir=/1");
         assertThat(settings.master().orElseThrow().server().ip()).isEqualTo("m1");
         assertThat(settings.master().orElseThrow().server().listeners().bindHost()).isEqualTo("m1");
@@ -162,7 +162,7 @@ class SettingsTest {
 
     /** Regression test: the gateway advertised an unreachable address. */
     @Test
-    void othersAreToldWhereAServerListens() throws StartException {
+    void advertisesBindAddress() throws StartException {
         assertThat(server("-dir=/1", "-ip.bind=127.0.0.1").master().orElseThrow().server().ip()).isEqualTo("127.0.0.1");
         assertThat(server("-dir=/1", "-ip.bind=0.0.0.0").master().orElseThrow().server().ip()).isEqualTo("10.0.0.7");
         assertThat(server("-dir=/1", "-s3", "-s3.ip.bind=127.0.0.1").s3().orElseThrow().server().ip()).isEqualTo("127.0.0.1");
@@ -170,7 +170,7 @@ class SettingsTest {
     }
 
     @Test
-    void foundingByAMajorityIsAWordOfTheCommandLine() throws StartException {
+    void raftBootstrapRequiresExplicitFlag() throws StartException {
         assertThat(master("-peers=10.0.0.7:9333,b:9333,c:9333").peers().bootstrap()).isFalse();
         assertThat(master("-peers=10.0.0.7:9333,b:9333,c:9333", "-raftBootstrap").peers().bootstrap()).isTrue();
         assertThat(server("-dir=/1", "-master.peers=a:1,b:2,c:3").master().orElseThrow().peers().bootstrap()).isFalse();
@@ -179,7 +179,7 @@ class SettingsTest {
     }
 
     @Test
-    void partsCanBeLeftOut() throws StartException {
+    void componentsCanBeDisabled() throws StartException {
         assertThat(server("-master=false", "-master.peers=a:1", "-dir=/1").master()).isEmpty();
         assertThat(server("-master=false", "-master.peers=a:1,b:2", "-dir=/1").volume().orElseThrow().masters()).hasSize(2);
         assertThat(server("-volume=false", "-dir=/1").volume()).isEmpty();
@@ -190,7 +190,7 @@ class SettingsTest {
     }
 
     @Test
-    void bucketsHaveRoomForTheirVolumes() throws StartException {
+    void raisesVolumeLimitForBuckets() throws StartException {
         assertThat(server("-s3", "-dir=/1").volume().orElseThrow().directories().getFirst().maxVolumes()).isEqualTo(10_000);
         assertThat(server("-filer", "-dir=/1").volume().orElseThrow().directories().getFirst().maxVolumes()).isEqualTo(10_000);
         assertThat(server("-s3", "-dir=/1", "-volume.max=3").volume().orElseThrow().directories().getFirst().maxVolumes()).isEqualTo(3);
@@ -199,24 +199,24 @@ class SettingsTest {
     }
 
     @Test
-    void objectsHaveThePermissionsOfTheirFlag() throws StartException {
+    void objectFileModeComesFromFlag() throws StartException {
         assertThat(server("-s3").s3().orElseThrow().options().fileMode()).isEqualTo(0660);
         assertThat(server("-s3", "-s3.defaultFileMode=0644").s3().orElseThrow().options().fileMode()).isEqualTo(0644);
         assertThatThrownBy(() -> server("-s3", "-s3.defaultFileMode=rw-r--r--").s3()).hasMessageContaining("octal");
     }
 
     @Test
-    void aDayOfLifecycleRulesCanBeShorterForTrials() throws StartException {
+    void lifecycleDayCanBeShortenedForTesting() throws StartException {
         assertThat(server("-s3").s3().orElseThrow().options().lifecycleDay()).isEqualTo(Duration.ofHours(24));
         assertThat(server("-s3", "-s3.lifecycleDay=10s").s3().orElseThrow().options().lifecycleDay()).isEqualTo(Duration.ofSeconds(10));
         assertThatThrownBy(() -> server("-s3", "-s3.lifecycleDay=9s").s3()).hasMessageContaining("between 10s and 24h");
     }
 
     @Test
-    void aFilerTakesItsLimitsAndItsSocketFromFlags() throws StartException {
-        FilerConfig usual = server("-filer").filer().orElseThrow();
-        assertThat(usual.http().transfers()).isEqualTo(HttpSettings.Transfers.UNLIMITED);
-        assertThat(usual.server().listeners().localSocket())
+    void filerLimitsAndSocketComeFromFlags() throws StartException {
+        FilerConfig defaults = server("-filer").filer().orElseThrow();
+        assertThat(defaults.http().transfers()).isEqualTo(HttpSettings.Transfers.UNLIMITED);
+        assertThat(defaults.server().listeners().localSocket())
                 .contains(new LocalSocket(Path.of("/tmp/seaweedfs-filer-8888.sock"), false));
         FilerConfig changed = server("-filer", "-filer.concurrentUploadLimitMB=3", "-filer.concurrentFileUploadLimit=4",
                 "-filer.downloadMaxMBps=5", "-filer.localSocket=/run/names").filer().orElseThrow();
@@ -226,7 +226,7 @@ class SettingsTest {
 
     /** Regression test: the setting was silently ignored, so all files appeared to be lost. */
     @Test
-    void namesAreWhereTheConfigurationSays() throws Exception {
+    void metadataDirectoryComesFromConfiguration() throws Exception {
         world.environment.put("WEED_LEVELDB2_ENABLED", "true");
         world.environment.put("WEED_LEVELDB2_DIR", "/names");
         assertThat(server("-filer", "-dir=/d").filer().orElseThrow().store()).contains(Path.of("/names/filer"));
@@ -239,7 +239,7 @@ class SettingsTest {
     }
 
     @Test
-    void thePauseBeforeTheEndIsMadeOnlyWhereSomebodyCouldLearnFromIt() throws StartException {
+    void preStopDelayDefaultsToZeroWithEmbeddedMaster() throws StartException {
         assertThat(server("-dir=/1").volume().orElseThrow().preStop()).isZero();
         assertThat(server("-dir=/1", "-volume.preStopSeconds=3").volume().orElseThrow().preStop())
                 .isEqualTo(Duration.ofSeconds(3));
@@ -248,7 +248,7 @@ class SettingsTest {
     }
 
     @Test
-    void flagsNameFilesInTheHomeOfTheUser() throws StartException {
+    void expandsTildeInFileFlags() throws StartException {
         String home = System.getProperty("user.home");
         world.textFiles.put(home + "/volume.options", "rack=at-home");
         world.textFiles.put(home + "/s3.json", """
@@ -268,7 +268,7 @@ class SettingsTest {
     }
 
     @Test
-    void everyDirectoryHasItsOwnSettingsOrSharesOne() throws StartException {
+    void directorySettingsArePerDirectoryOrShared() throws StartException {
         List<DataDirectorySettings> directories = volume("-dir=/a,/b,~/c", "-max=1,2,0", "-disk=ssd", "-minFreeSpace=5,10GiB,1.5TB",
                 "-tags=fast:new,,old").directories();
         assertThat(directories).containsExactly(
@@ -279,14 +279,14 @@ class SettingsTest {
     }
 
     @Test
-    void aHomeOfAnotherUserIsLookedUp() throws StartException {
+    void resolvesOtherUsersHome() throws StartException {
         world.textFiles.put("/etc/passwd", "root:x:0:0::/root:/bin/sh\nlee:x:7:7::/home/lee:/bin/sh\n");
         assertThat(volume("-dir=~lee/v").directories().getFirst().path()).isEqualTo(Path.of("/home/lee/v"));
         assertThatThrownBy(() -> volume("-dir=~max/v")).hasMessageContaining("unknown user");
     }
 
     @Test
-    void refusesWhatCannotWorkAndNamesTheFlag() {
+    void rejectsInvalidValuesAndReportsFlag() {
         for (String[] line : List.of(
                 new String[] {"-max=1,2", "-dir=/a,/b,/c", "-max"},
                 new String[] {"-max=x", "-dir=/a", "-max"},
@@ -314,7 +314,7 @@ class SettingsTest {
     }
 
     @Test
-    void theOlderNameOfTheMasterFlagWorks() throws StartException {
+    void acceptsLegacyMasterFlag() throws StartException {
         assertThat(volume("-dir=/a", "-mserver=a:1,b:2").masters())
                 .containsExactly(ServerAddress.of("a", 1), ServerAddress.of("b", 2));
     }
@@ -333,7 +333,7 @@ class SettingsTest {
     }
 
     @Test
-    void flagsWithoutEffectAreToldOnlyWhenSomebodyChangedThem() throws StartException {
+    void warnsAboutIgnoredFlagsOnlyIfChanged() throws StartException {
         assertThat(FlagWarnings.of(invocation(new ServerCommand(), "-dir=/1", "-master.resumeState=1").flags())).isEmpty();
         assertThat(FlagWarnings.of(invocation(new ServerCommand(), "-iam", "-master.garbageThreshold=0.5").flags()))
                 .as("only -iam is reported; the threshold takes effect").singleElement().asString().startsWith("-iam has no effect yet");
@@ -342,7 +342,7 @@ class SettingsTest {
     }
 
     @Test
-    void aSettingThatProtectsAndIsNotBuiltStopsTheStart() {
+    void unsupportedSecuritySettingFailsStartup() {
         Configuration configuration = Configuration.of(Map.of("WEED_GRPC_ADMIN_CERT", "/etc/cert.pem"));
         assertThatThrownBy(() -> StartupChecks.ofConfiguration(configuration, Set.of("admin")))
                 .isInstanceOf(StartException.class)
@@ -350,7 +350,7 @@ class SettingsTest {
     }
 
     @Test
-    void detectsTheFirstAddressThatOthersCanReach() throws UnknownHostException {
+    void detectsFirstRoutableAddress() throws UnknownHostException {
         InetAddress loop = InetAddress.getByName("127.0.0.1");
         InetAddress local = InetAddress.getByName("fe80::1");
         InetAddress six = InetAddress.getByName("2001:db8::7");

@@ -5,7 +5,7 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.wire.filer.Entry;
@@ -25,14 +25,14 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 public final class BucketPages {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
-    private static final int PAGE = 200;
+    private static final int PAGE_SIZE = 200;
 
     private final UserStorage storage;
-    private final BucketFigures figures;
-    private final BucketRights rights;
+    private final BucketStats stats;
+    private final BucketPermissions permissions;
 
     /** Bucket statistics that are not available through the S3 API. */
-    public interface BucketFigures {
+    public interface BucketStats {
         /** Returns the bucket's size in bytes, excluding replicas; empty if unknown. */
         OptionalLong bytes(String bucket);
 
@@ -48,10 +48,10 @@ public final class BucketPages {
         Map<String, Entry> entries(String first, String last) throws IOException;
     }
 
-    public BucketPages(UserStorage storage, BucketFigures figures, BucketRights rights) {
+    public BucketPages(UserStorage storage, BucketStats stats, BucketPermissions permissions) {
         this.storage = storage;
-        this.figures = figures;
-        this.rights = rights;
+        this.stats = stats;
+        this.permissions = permissions;
     }
 
     public List<Page> all() {
@@ -59,17 +59,17 @@ public final class BucketPages {
                 Page.of("bucket-delete", "", this::delete));
     }
 
-    private Response list(Visit visit) throws IOException {
-        String from = visit.parameter("from");
-        ListBucketsResponse page = storage.ask(s3 -> s3.listBuckets(some -> some.maxBuckets(PAGE)
-                .continuationToken(from.isEmpty() ? null : from).overrideConfiguration(UserStorage.as(visit.session()))));
+    private Response list(PageContext context) throws IOException {
+        String from = context.parameter("from");
+        ListBucketsResponse page = storage.call(s3 -> s3.listBuckets(some -> some.maxBuckets(PAGE_SIZE)
+                .continuationToken(from.isEmpty() ? null : from).overrideConfiguration(UserStorage.as(context.session()))));
         String next = Optional.ofNullable(page.continuationToken()).orElse("");
         List<Html> rows = new ArrayList<>();
         Map<String, Entry> entries = page.buckets().isEmpty() ? Map.of()
-                : figures.entries(page.buckets().getFirst().name(), page.buckets().getLast().name());
-        for (Bucket bucket : page.buckets()) rows.add(row(visit, bucket, entries.getOrDefault(bucket.name(), Entry.getDefaultInstance())));
-        boolean mayCreate = visit.session().mayAnywhere("s3:CreateBucket");
-        return visit.show("Buckets", "s3.bucket.list", Html.of("{}{}{}", Html.of("""
+                : stats.entries(page.buckets().getFirst().name(), page.buckets().getLast().name());
+        for (Bucket bucket : page.buckets()) rows.add(row(context, bucket, entries.getOrDefault(bucket.name(), Entry.getDefaultInstance())));
+        boolean mayCreate = context.session().mayAnywhere("s3:CreateBucket");
+        return context.show("Buckets", "s3.bucket.list", Html.of("{}{}{}", Html.of("""
                 <form method="post" action="bucket-create" class="line">
                 <input name="name" required minlength="3" maxlength="63" pattern="[a-z0-9][a-z0-9.\\-]+[a-z0-9]" placeholder="Bucket name"
                  aria-label="Bucket name" title="3 to 63 lowercase letters, numbers, periods and hyphens" spellcheck="false">
@@ -81,18 +81,18 @@ public final class BucketPages {
                 Table.more(PageLinks.to("buckets", "from", next), "Next page").when(!next.isEmpty())));
     }
 
-    private Html row(Visit visit, Bucket bucket, Entry entry) {
-        OptionalLong bytes = figures.bytes(bucket.name());
+    private Html row(PageContext context, Bucket bucket, Entry entry) {
+        OptionalLong bytes = stats.bytes(bucket.name());
         OptionalLong quota = entry.getQuota() > 0 ? OptionalLong.of(entry.getQuota()) : OptionalLong.empty();
         return Html.of("""
                 <tr><th scope="row"><a href="{}">{}</a><td class="number">{}<td>{}<td>{}<td>{}""",
                 PageLinks.to("objects", "bucket", bucket.name()), bucket.name(),
                 bytes.isPresent() ? Amounts.size(bytes.getAsLong()) : "–", quota(bytes, quota), Amounts.time(bucket.creationDate()),
-                rights.may(visit, "s3:DeleteBucket", bucket.name(), "", () -> Optional.of(entry))
-                        ? deletion(bucket.name(), bytes) : Html.NONE);
+                permissions.may(context, "s3:DeleteBucket", bucket.name(), "", () -> Optional.of(entry))
+                        ? deleteForm(bucket.name(), bytes) : Html.NONE);
     }
 
-    private static Html deletion(String bucket, OptionalLong bytes) {
+    private static Html deleteForm(String bucket, OptionalLong bytes) {
         return Html.of("""
                 <details class="menu danger"><summary>Delete</summary>
                 <form method="post" action="bucket-delete" class="stack">
@@ -110,22 +110,22 @@ public final class BucketPages {
                 quota.getAsLong() / 10 * 9, used, Amounts.bytes(used), Amounts.bytes(quota.getAsLong()), Amounts.size(quota.getAsLong()));
     }
 
-    private Response create(Visit visit) throws IOException {
-        String name = visit.required("name");
-        visit.changes("bucket " + name + " created");
-        storage.ask(s3 -> s3.createBucket(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(visit.session()))));
-        if (visit.field("versions").equals("on")) {
-            storage.ask(s3 -> s3.putBucketVersioning(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(visit.session()))
+    private Response create(PageContext context) throws IOException {
+        String name = context.required("name");
+        context.audit("bucket " + name + " created");
+        storage.call(s3 -> s3.createBucket(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
+        if (context.field("versions").equals("on")) {
+            storage.call(s3 -> s3.putBucketVersioning(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))
                     .versioningConfiguration(versions -> versions.status(BucketVersioningStatus.ENABLED))));
         }
-        return visit.done("Bucket " + name + " created. Drag and drop files or folders here to upload them.",
+        return context.done("Bucket " + name + " created. Drag and drop files or folders here to upload them.",
                 PageLinks.to("objects", "bucket", name));
     }
 
-    private boolean hasLocks(Visit visit, String bucket) {
-        return storage.ask(s3 -> {
+    private boolean hasObjectLock(PageContext context, String bucket) {
+        return storage.call(s3 -> {
             try {
-                return s3.getObjectLockConfiguration(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session())))
+                return s3.getObjectLockConfiguration(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session())))
                         .objectLockConfiguration() != null;
             } catch (S3Exception none) {
                 if (none.statusCode() == NOT_FOUND && !(none instanceof NoSuchBucketException)) return false;
@@ -134,24 +134,24 @@ public final class BucketPages {
         });
     }
 
-    private Response delete(Visit visit) throws IOException {
-        String name = visit.required("name");
-        if (!visit.required("typed").equals(name)) throw new HttpException(400, "the confirmation does not match the bucket name " + name + "; nothing was deleted");
-        visit.changes("bucket " + name + " deleted");
+    private Response delete(PageContext context) throws IOException {
+        String name = context.required("name");
+        if (!context.required("typed").equals(name)) throw new HttpException(400, "the confirmation does not match the bucket name " + name + "; nothing was deleted");
+        context.audit("bucket " + name + " deleted");
         try {
-            deleteEmpty(visit, name);
-        } catch (HttpException refused) {
+            deleteEmpty(context, name);
+        } catch (HttpException rejected) {
             // The gateway checks permissions before it checks for objects, so a user who may not delete the bucket
             // never empties it. With Object Lock, emptying could succeed only partially, so such a bucket is kept as
             // long as it has objects.
-            if (refused.status() != CONFLICT || hasLocks(visit, name)) throw refused;
-            new Emptying(storage, visit.session()).empty(name);
-            deleteEmpty(visit, name);
+            if (rejected.status() != CONFLICT || hasObjectLock(context, name)) throw rejected;
+            new BulkDeleter(storage, context.session()).empty(name);
+            deleteEmpty(context, name);
         }
-        return visit.done("Bucket " + name + " deleted.", "buckets");
+        return context.done("Bucket " + name + " deleted.", "buckets");
     }
 
-    private void deleteEmpty(Visit visit, String name) {
-        storage.ask(s3 -> s3.deleteBucket(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(visit.session()))));
+    private void deleteEmpty(PageContext context, String name) {
+        storage.call(s3 -> s3.deleteBucket(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
     }
 }

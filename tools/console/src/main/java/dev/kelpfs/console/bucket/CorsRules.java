@@ -4,7 +4,7 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -15,8 +15,8 @@ import software.amazon.awssdk.services.s3.model.CORSRule;
 
 /** The CORS rules section of the bucket settings page. */
 final class CorsRules {
-    private static final List<String> READING = List.of("GET", "HEAD");
-    private static final List<String> WRITING = List.of("GET", "HEAD", "PUT", "POST", "DELETE");
+    private static final List<String> READ_METHODS = List.of("GET", "HEAD");
+    private static final List<String> WRITE_METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE");
 
     private final UserStorage storage;
 
@@ -26,7 +26,7 @@ final class CorsRules {
 
     private List<CORSRule> rules(LoginSession session, String bucket) {
         try {
-            return storage.ask(s3 -> s3.getBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).corsRules();
+            return storage.call(s3 -> s3.getBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).corsRules();
         } catch (HttpException none) {
             if (none.status() == 404) return List.of();
             throw none;
@@ -38,9 +38,9 @@ final class CorsRules {
      *
      * @param mayChange whether to show the editing controls
      */
-    Html of(Visit visit, String bucket, boolean mayChange) {
+    Html of(PageContext context, String bucket, boolean mayChange) {
         List<Html> rows = new ArrayList<>();
-        List<CORSRule> rules = rules(visit.session(), bucket);
+        List<CORSRule> rules = rules(context.session(), bucket);
         for (int number = 0; number < rules.size(); number++) {
             rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}", String.join(", ", rules.get(number).allowedOrigins()),
                     String.join(", ", rules.get(number).allowedMethods()), Html.of("""
@@ -60,31 +60,31 @@ final class CorsRules {
     }
 
     /** Adds or removes one rule, leaving the others unchanged. */
-    Response change(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        List<CORSRule> rules = new ArrayList<>(rules(visit.session(), bucket));
-        String removed = visit.field("remove");
+    Response change(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        List<CORSRule> rules = new ArrayList<>(rules(context.session(), bucket));
+        String removed = context.field("remove");
         if (removed.isEmpty()) {
-            List<String> origins = Arrays.stream(visit.required("origins").split("[\\s,]+")).filter(each -> !each.isEmpty()).toList();
-            boolean isWriting = visit.field("may").equals("write");
-            visit.changes("CORS rule added to bucket " + bucket + ": " + (isWriting ? "write" : "read") + " access for " + String.join(", ", origins));
-            rules.add(CORSRule.builder().allowedOrigins(origins).allowedMethods(isWriting ? WRITING : READING).allowedHeaders("*")
+            List<String> origins = Arrays.stream(context.required("origins").split("[\\s,]+")).filter(each -> !each.isEmpty()).toList();
+            boolean isWriting = context.field("may").equals("write");
+            context.audit("CORS rule added to bucket " + bucket + ": " + (isWriting ? "write" : "read") + " access for " + String.join(", ", origins));
+            rules.add(CORSRule.builder().allowedOrigins(origins).allowedMethods(isWriting ? WRITE_METHODS : READ_METHODS).allowedHeaders("*")
                     .exposeHeaders("ETag").build());
         } else {
             // Another user may have removed an earlier rule, shifting the indexes.
-            boolean isThere = removed.matches("[0-9]{1,3}") && Integer.parseInt(removed) < rules.size()
-                    && visit.field("rule").equals(rules.get(Integer.parseInt(removed)).hashCode() + "");
-            if (!isThere) {
+            boolean exists = removed.matches("[0-9]{1,3}") && Integer.parseInt(removed) < rules.size()
+                    && context.field("rule").equals(rules.get(Integer.parseInt(removed)).hashCode() + "");
+            if (!exists) {
                 throw new HttpException(409, "this rule no longer exists");
             }
-            visit.changes("CORS rule for " + rules.remove(Integer.parseInt(removed)).allowedOrigins() + " removed from bucket " + bucket);
+            context.audit("CORS rule for " + rules.remove(Integer.parseInt(removed)).allowedOrigins() + " removed from bucket " + bucket);
         }
         if (rules.isEmpty()) {
-            storage.ask(s3 -> s3.deleteBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
+            storage.call(s3 -> s3.deleteBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
         } else {
-            storage.ask(s3 -> s3.putBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))
+            storage.call(s3 -> s3.putBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))
                     .corsConfiguration(all -> all.corsRules(rules))));
         }
-        return visit.done(removed.isEmpty() ? "CORS rule added." : "CORS rule removed.", PageLinks.to("bucket", "name", bucket));
+        return context.done(removed.isEmpty() ? "CORS rule added." : "CORS rule removed.", PageLinks.to("bucket", "name", bucket));
     }
 }

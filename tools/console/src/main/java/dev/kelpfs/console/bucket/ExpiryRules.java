@@ -5,7 +5,7 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * listed and preserved.
  */
 final class ExpiryRules {
-    private static final int MOST_PAGES = 3;
+    private static final int MAX_PAGES = 3;
 
     private final UserStorage storage;
 
@@ -33,7 +33,7 @@ final class ExpiryRules {
 
     private List<LifecycleRule> rules(LoginSession session, String bucket) {
         try {
-            return storage.ask(s3 -> s3.getBucketLifecycleConfiguration(
+            return storage.call(s3 -> s3.getBucketLifecycleConfiguration(
                     of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).rules();
         } catch (HttpException none) {
             if (none.status() == 404) return List.of();
@@ -46,9 +46,9 @@ final class ExpiryRules {
      *
      * @param mayChange whether to show the editing controls
      */
-    Html of(Visit visit, String bucket, boolean mayChange) {
+    Html of(PageContext context, String bucket, boolean mayChange) {
         List<Html> rows = new ArrayList<>();
-        for (LifecycleRule rule : rules(visit.session(), bucket)) {
+        for (LifecycleRule rule : rules(context.session(), bucket)) {
             rows.add(Html.of("""
                     <tr><th scope="row">{}<td>{}<td>{}""",
                     prefix(rule).isEmpty() ? "All objects" : prefix(rule), rule.expiration() != null && rule.expiration().days() != null
@@ -56,8 +56,8 @@ final class ExpiryRules {
                             <form method="post" action="bucket-expiry"><input type="hidden" name="bucket" value="{}">
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
         }
-        String prefix = visit.parameter("prefix");
-        String days = visit.parameter("days");
+        String prefix = context.parameter("prefix");
+        String days = context.parameter("days");
         return Html.of("""
                 <section id="expiry"><h2>Lifecycle rules</h2>{}{}</section>
                 """, Table.of("Lifecycle rules", List.of("Prefix", "Action", "-Remove"), rows, "No lifecycle rules."), Html.of("""
@@ -65,7 +65,7 @@ final class ExpiryRules {
                 <label>Prefix <input name="prefix" value="{}" spellcheck="false"></label>
                 <label>Expire after <input name="days" type="number" min="1" max="36500" value="{}" required> days</label>
                 <button>Preview rule</button></form>{}
-                """, bucket, prefix, days, days.isEmpty() ? Html.NONE : preview(visit, bucket, prefix, days(days))).when(mayChange));
+                """, bucket, prefix, days, days.isEmpty() ? Html.NONE : preview(context, bucket, prefix, days(days))).when(mayChange));
     }
 
     private static String prefix(LifecycleRule rule) {
@@ -77,16 +77,16 @@ final class ExpiryRules {
         throw new HttpException(400, "expiration must be between 1 and 99999 days, got " + text);
     }
 
-    private Html preview(Visit visit, String bucket, String prefix, int days) {
-        Instant before = visit.now().minus(Duration.ofDays(days));
+    private Html preview(PageContext context, String bucket, String prefix, int days) {
+        Instant before = context.now().minus(Duration.ofDays(days));
         long objects = 0;
         long bytes = 0;
         String next = null;
         int pages = 0;
         do {
             String token = next;
-            ListObjectsV2Response page = storage.ask(s3 -> s3.listObjectsV2(of -> of.bucket(bucket).prefix(prefix).continuationToken(token)
-                    .overrideConfiguration(UserStorage.as(visit.session()))));
+            ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(of -> of.bucket(bucket).prefix(prefix).continuationToken(token)
+                    .overrideConfiguration(UserStorage.as(context.session()))));
             for (S3Object object : page.contents()) {
                 if (!object.lastModified().isBefore(before)) continue;
                 objects++;
@@ -94,36 +94,36 @@ final class ExpiryRules {
             }
             next = page.nextContinuationToken();
             pages++;
-        } while (next != null && pages < MOST_PAGES);
+        } while (next != null && pages < MAX_PAGES);
         return Html.of("""
                 <form method="post" action="bucket-expiry" class="line"><input type="hidden" name="bucket" value="{}">
                 <input type="hidden" name="prefix" value="{}"><input type="hidden" name="days" value="{}">
                 <p>This rule would expire <strong>{}</strong> ({}) today{}.</p><button class="danger">Create rule</button></form>
                 """, bucket, prefix, days, Amounts.count(objects, "object"), Amounts.bytes(bytes),
-                next == null ? "" : ", based on the first " + Amounts.grouped(1000L * MOST_PAGES) + " objects");
+                next == null ? "" : ", based on the first " + Amounts.grouped(1000L * MAX_PAGES) + " objects");
     }
 
     /** Adds or removes one rule, leaving the others unchanged. */
-    Response change(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        String removed = visit.field("remove");
-        List<LifecycleRule> rules = new ArrayList<>(rules(visit.session(), bucket));
+    Response change(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        String removed = context.field("remove");
+        List<LifecycleRule> rules = new ArrayList<>(rules(context.session(), bucket));
         if (removed.isEmpty()) {
-            int days = days(visit.required("days"));
-            String prefix = visit.field("prefix");
-            visit.changes("lifecycle rule added to bucket " + bucket + ": expire objects with prefix \"" + prefix + "\" after " + days + " days");
+            int days = days(context.required("days"));
+            String prefix = context.field("prefix");
+            context.audit("lifecycle rule added to bucket " + bucket + ": expire objects with prefix \"" + prefix + "\" after " + days + " days");
             rules.add(LifecycleRule.builder().id("after-" + days + "-days-" + Integer.toHexString(prefix.hashCode()))
                     .status(ExpirationStatus.ENABLED).filter(filter -> filter.prefix(prefix)).expiration(end -> end.days(days)).build());
         } else {
-            visit.changes("lifecycle rule " + removed + " removed from bucket " + bucket);
+            context.audit("lifecycle rule " + removed + " removed from bucket " + bucket);
             rules.removeIf(rule -> rule.id().equals(removed));
         }
         if (rules.isEmpty()) {
-            storage.ask(s3 -> s3.deleteBucketLifecycle(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
+            storage.call(s3 -> s3.deleteBucketLifecycle(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
         } else {
-            storage.ask(s3 -> s3.putBucketLifecycleConfiguration(of -> of.bucket(bucket)
-                    .overrideConfiguration(UserStorage.as(visit.session())).lifecycleConfiguration(all -> all.rules(rules))));
+            storage.call(s3 -> s3.putBucketLifecycleConfiguration(of -> of.bucket(bucket)
+                    .overrideConfiguration(UserStorage.as(context.session())).lifecycleConfiguration(all -> all.rules(rules))));
         }
-        return visit.done(removed.isEmpty() ? "Lifecycle rule created." : "Lifecycle rule removed.", PageLinks.to("bucket", "name", bucket));
+        return context.done(removed.isEmpty() ? "Lifecycle rule created." : "Lifecycle rule removed.", PageLinks.to("bucket", "name", bucket));
     }
 }

@@ -3,7 +3,7 @@ package dev.kelpfs.console.bucket;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.notification.DeliveryStatus;
@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 
 /** The event notifications section of the bucket settings page. */
 final class NotificationRules {
-    private static final int MOST_TARGETS = 200;
+    private static final int MAX_TARGETS = 200;
     private static final Map<String, List<String>> EVENTS = Map.of(
             "all", List.of("s3:ObjectCreated:*", "s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"),
             "created", List.of("s3:ObjectCreated:*"), "removed", List.of("s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"));
@@ -36,9 +36,9 @@ final class NotificationRules {
         this.files = files;
     }
 
-    private GetBucketNotificationConfigurationResponse rules(Visit visit, String bucket) {
-        return storage.ask(s3 -> s3.getBucketNotificationConfiguration(
-                of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
+    private GetBucketNotificationConfigurationResponse rules(PageContext context, String bucket) {
+        return storage.call(s3 -> s3.getBucketNotificationConfiguration(
+                of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
     }
 
     /**
@@ -46,9 +46,9 @@ final class NotificationRules {
      *
      * @param mayChange whether to show the editing controls
      */
-    Html of(Visit visit, String bucket, boolean mayChange) throws IOException {
+    Html of(PageContext context, String bucket, boolean mayChange) throws IOException {
         List<Html> rows = new ArrayList<>();
-        for (QueueConfiguration rule : rules(visit, bucket).queueConfigurations()) {
+        for (QueueConfiguration rule : rules(context, bucket).queueConfigurations()) {
             rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}", rule.queueArn(), String.join(", ", rule.eventsAsStrings()),
                     filter(rule), Html.of("""
                             <form method="post" action="bucket-events"><input type="hidden" name="bucket" value="{}">
@@ -66,7 +66,7 @@ final class NotificationRules {
     }
 
     private Html form(String bucket) throws IOException {
-        List<DeliveryStatus> targets = DeliveryStatus.all(files, MOST_TARGETS).stream().filter(each -> !each.kind().isEmpty()).toList();
+        List<DeliveryStatus> targets = DeliveryStatus.all(files, MAX_TARGETS).stream().filter(each -> !each.kind().isEmpty()).toList();
         if (targets.isEmpty()) {
             return Html.of("<p class=\"quiet\">Configure a destination first in <code>weed shell</code>: <code>s3.events" + " -name=hook -endpoint=https://example.com/hook</code></p>");
         }
@@ -85,28 +85,28 @@ final class NotificationRules {
     }
 
     /** Adds or removes one rule, leaving the others unchanged. */
-    Response change(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        GetBucketNotificationConfigurationResponse known = rules(visit, bucket);
-        List<QueueConfiguration> rules = new ArrayList<>(known.queueConfigurations());
-        String removed = visit.field("remove");
+    Response change(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        GetBucketNotificationConfigurationResponse current = rules(context, bucket);
+        List<QueueConfiguration> rules = new ArrayList<>(current.queueConfigurations());
+        String removed = context.field("remove");
         if (removed.isEmpty()) {
-            String target = visit.required("target");
-            String prefix = visit.field("prefix");
-            List<String> events = EVENTS.getOrDefault(visit.field("events"), EVENTS.get("all"));
-            visit.changes("event notification added to bucket " + bucket + ": destination " + target + ", events " + String.join(", ", events) + (prefix.isEmpty() ? "" : ", prefix " + prefix));
+            String target = context.required("target");
+            String prefix = context.field("prefix");
+            List<String> events = EVENTS.getOrDefault(context.field("events"), EVENTS.get("all"));
+            context.audit("event notification added to bucket " + bucket + ": destination " + target + ", events " + String.join(", ", events) + (prefix.isEmpty() ? "" : ", prefix " + prefix));
             QueueConfiguration.Builder rule = QueueConfiguration.builder().queueArn(target).eventsWithStrings(events);
             if (!prefix.isEmpty()) rule.filter(all -> all.key(key -> key.filterRules(
                     FilterRule.builder().name("prefix").value(prefix).build())));
             rules.add(rule.build());
         } else {
-            visit.changes("event notification " + removed + " removed from bucket " + bucket);
+            context.audit("event notification " + removed + " removed from bucket " + bucket);
             rules.removeIf(rule -> removed.equals(rule.id()));
         }
-        storage.ask(s3 -> s3.putBucketNotificationConfiguration(of -> of.bucket(bucket)
-                .overrideConfiguration(UserStorage.as(visit.session())).notificationConfiguration(all -> all.queueConfigurations(rules)
-                        .topicConfigurations(known.topicConfigurations())
-                        .lambdaFunctionConfigurations(known.lambdaFunctionConfigurations()))));
-        return visit.done(removed.isEmpty() ? "Event notification added." : "Event notification removed.", PageLinks.to("bucket", "name", bucket));
+        storage.call(s3 -> s3.putBucketNotificationConfiguration(of -> of.bucket(bucket)
+                .overrideConfiguration(UserStorage.as(context.session())).notificationConfiguration(all -> all.queueConfigurations(rules)
+                        .topicConfigurations(current.topicConfigurations())
+                        .lambdaFunctionConfigurations(current.lambdaFunctionConfigurations()))));
+        return context.done(removed.isEmpty() ? "Event notification added." : "Event notification removed.", PageLinks.to("bucket", "name", bucket));
     }
 }

@@ -5,7 +5,7 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -22,26 +22,26 @@ public final class ObjectList {
     private static final int ROWS = 200;
 
     private final UserStorage storage;
-    private final BucketRights rights;
+    private final BucketPermissions permissions;
 
-    public ObjectList(UserStorage storage, BucketRights rights) {
+    public ObjectList(UserStorage storage, BucketPermissions permissions) {
         this.storage = storage;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     public List<Page> all() {
         return List.of(Page.of("objects", "", this::list), Page.of("objects-delete", "", this::delete));
     }
 
-    private Response list(Visit visit) {
-        String bucket = visit.requiredParameter("bucket");
-        String prefix = visit.parameter("prefix");
-        ListObjectsV2Response page = storage.ask(s3 -> s3.listObjectsV2(wanted -> {
-            wanted.bucket(bucket).prefix(prefix).delimiter("/").maxKeys(ROWS).overrideConfiguration(UserStorage.as(visit.session()));
-            if (!visit.parameter("next").isEmpty()) wanted.continuationToken(visit.parameter("next"));
+    private Response list(PageContext context) {
+        String bucket = context.requiredParameter("bucket");
+        String prefix = context.parameter("prefix");
+        ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(builder -> {
+            builder.bucket(bucket).prefix(prefix).delimiter("/").maxKeys(ROWS).overrideConfiguration(UserStorage.as(context.session()));
+            if (!context.parameter("next").isEmpty()) builder.continuationToken(context.parameter("next"));
         }));
-        boolean mayWrite = rights.may(visit, "s3:PutObject", bucket, prefix + "x");
-        boolean mayDelete = rights.may(visit, "s3:DeleteObject", bucket, prefix + "x");
+        boolean mayWrite = permissions.may(context, "s3:PutObject", bucket, prefix + "x");
+        boolean mayDelete = permissions.may(context, "s3:DeleteObject", bucket, prefix + "x");
         List<Html> rows = new ArrayList<>();
         for (CommonPrefix folder : page.commonPrefixes()) {
             String name = folder.prefix().substring(prefix.length());
@@ -55,7 +55,7 @@ public final class ObjectList {
             if (!object.key().equals(prefix)) rows.add(row(bucket, object, object.key().substring(prefix.length())));
         }
         String title = prefix.isEmpty() ? bucket : name(prefix);
-        return visit.show(title, Visit.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix), Html.of("""
+        return context.show(title, PageContext.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix), Html.of("""
                 {}
                 <p><a href="{}">Bucket settings</a></p>
                 <form method="get" action="objects" class="line"><input type="hidden" name="bucket" value="{}">
@@ -123,18 +123,18 @@ public final class ObjectList {
         return bare.substring(bare.lastIndexOf('/') + 1);
     }
 
-    private Response delete(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        List<String> keys = visit.fields("key").stream().map(PageLinks::key).toList();
-        List<String> folders = visit.fields("folder").stream().map(PageLinks::key).toList();
+    private Response delete(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        List<String> keys = context.fields("key").stream().map(PageLinks::key).toList();
+        List<String> folders = context.fields("folder").stream().map(PageLinks::key).toList();
         // Without the slash, "a" would also delete "ab", and an empty prefix would delete everything.
         for (String folder : folders) if (!folder.endsWith("/")) throw new HttpException(400, "folder must end with a slash, got \"" + folder + "\"");
-        String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(visit.field("prefix")));
-        if (keys.isEmpty() && folders.isEmpty()) return visit.done("No items selected.", back);
-        visit.changes(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder") + " deleted from bucket " + bucket + ": " + String.join(", ", keys.isEmpty() ? folders : keys));
-        Emptying emptying = new Emptying(storage, visit.session());
-        if (!keys.isEmpty()) emptying.delete(bucket, keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList());
-        for (String folder : folders) emptying.deleteBelow(bucket, folder);
-        return visit.done(Amounts.count(keys.size() + (long) folders.size(), "item") + " deleted.", back);
+        String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(context.field("prefix")));
+        if (keys.isEmpty() && folders.isEmpty()) return context.done("No items selected.", back);
+        context.audit(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder") + " deleted from bucket " + bucket + ": " + String.join(", ", keys.isEmpty() ? folders : keys));
+        BulkDeleter deleter = new BulkDeleter(storage, context.session());
+        if (!keys.isEmpty()) deleter.delete(bucket, keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList());
+        for (String folder : folders) deleter.deletePrefix(bucket, folder);
+        return context.done(Amounts.count(keys.size() + (long) folders.size(), "item") + " deleted.", back);
     }
 }

@@ -3,11 +3,11 @@ package dev.kelpfs.console.bucket;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -26,12 +26,12 @@ public final class SettingsPage {
     private static final long MIB = 1 << 20;
 
     private final UserStorage storage;
-    private final BucketPages.BucketFigures figures;
+    private final BucketPages.BucketStats stats;
     private final Commands commands;
     private final ExpiryRules expiry;
     private final CorsRules cors;
     private final NotificationRules notifications;
-    private final BucketRights rights;
+    private final BucketPermissions permissions;
 
     /** Runs shell commands for settings that the S3 API does not cover. */
     @FunctionalInterface
@@ -44,30 +44,30 @@ public final class SettingsPage {
         void run(LoginSession session, String command);
     }
 
-    public SettingsPage(UserStorage storage, BucketPages.BucketFigures figures, Commands commands, BucketRights rights) {
+    public SettingsPage(UserStorage storage, BucketPages.BucketStats stats, Commands commands, BucketPermissions permissions) {
         this.storage = storage;
-        this.figures = figures;
+        this.stats = stats;
         this.commands = commands;
         this.expiry = new ExpiryRules(storage);
         this.cors = new CorsRules(storage);
-        this.notifications = new NotificationRules(storage, rights.files());
-        this.rights = rights;
+        this.notifications = new NotificationRules(storage, permissions.files());
+        this.permissions = permissions;
     }
 
     public List<Page> all() {
         return List.of(Page.of("bucket", "", this::show), Page.of("bucket-versions", "", this::versions),
-                Page.of("bucket-quota", "", Right.CONFIGURE, this::quota),
-                Page.of("bucket-owner", "", Right.CONFIGURE, this::owner), Page.of("bucket-policy", "", this::policy),
+                Page.of("bucket-quota", "", Permission.CONFIGURE, this::quota),
+                Page.of("bucket-owner", "", Permission.CONFIGURE, this::owner), Page.of("bucket-policy", "", this::policy),
                 Page.of("bucket-expiry", "", expiry::change), Page.of("bucket-cors", "", cors::change),
                 Page.of("bucket-events", "", notifications::change));
     }
 
-    private Response show(Visit visit) throws IOException {
-        String bucket = visit.requiredParameter("name");
-        LoginSession session = visit.session();
-        boolean mayVersion = rights.may(visit, "s3:PutBucketVersioning", bucket, "");
+    private Response show(PageContext context) throws IOException {
+        String bucket = context.requiredParameter("name");
+        LoginSession session = context.session();
+        boolean mayVersion = permissions.may(context, "s3:PutBucketVersioning", bucket, "");
         String policy = BucketPolicy.of(storage, session, bucket);
-        return visit.show("Bucket settings: " + bucket, Visit.command("s3.bucket.quota -name=", bucket), Html.of("""
+        return context.show("Bucket settings: " + bucket, PageContext.command("s3.bucket.quota -name=", bucket), Html.of("""
                 {}
                 <section><h2>Public access</h2><p>{}</p></section>
                 <section><h2>Owner</h2>{}</section>
@@ -76,13 +76,13 @@ public final class SettingsPage {
                 <section><h2>Data protection</h2>{}</section>
                 {}{}{}
                 <section><h2>Bucket policy</h2>{}</section>
-                """, ObjectList.path(bucket, ""), readers(session, bucket), ownerForm(session, bucket),
+                """, ObjectList.path(bucket, ""), publicAccess(session, bucket), ownerForm(session, bucket),
                 quotaForm(session, bucket),
                 versionsForm(session, bucket, mayVersion), protection(session, bucket),
-                part(() -> expiry.of(visit, bucket, rights.may(visit, "s3:PutLifecycleConfiguration", bucket, ""))),
-                part(() -> cors.of(visit, bucket, rights.may(visit, "s3:PutBucketCORS", bucket, ""))),
-                part(() -> notifications.of(visit, bucket, rights.may(visit, "s3:PutBucketNotification", bucket, ""))),
-                rights.may(visit, "s3:PutBucketPolicy", bucket, "") ? policyForm(bucket, policy) : policy.isEmpty()
+                part(() -> expiry.of(context, bucket, permissions.may(context, "s3:PutLifecycleConfiguration", bucket, ""))),
+                part(() -> cors.of(context, bucket, permissions.may(context, "s3:PutBucketCORS", bucket, ""))),
+                part(() -> notifications.of(context, bucket, permissions.may(context, "s3:PutBucketNotification", bucket, ""))),
+                permissions.may(context, "s3:PutBucketPolicy", bucket, "") ? policyForm(bucket, policy) : policy.isEmpty()
                         ? Html.of("<p class=\"quiet\">No bucket policy, or you do not have permission to view it.</p>")
                         : Html.of("<pre tabindex=\"0\" aria-label=\"Bucket policy\">{}</pre>", policy)));
     }
@@ -96,9 +96,9 @@ public final class SettingsPage {
     private static Html part(Part part) throws IOException {
         try {
             return part.html();
-        } catch (HttpException refused) {
-            if (refused.status() == 403) return Html.NONE;
-            throw refused;
+        } catch (HttpException rejected) {
+            if (rejected.status() == 403) return Html.NONE;
+            throw rejected;
         }
     }
 
@@ -110,10 +110,10 @@ public final class SettingsPage {
     }
 
     private Html protection(LoginSession session, String bucket) {
-        Optional<String> encryption = ifThere(() -> storage.ask(s3 -> s3.getBucketEncryption(of -> of.bucket(bucket)
+        Optional<String> encryption = ifAvailable(() -> storage.call(s3 -> s3.getBucketEncryption(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(session)))).serverSideEncryptionConfiguration().rules().getFirst()
                 .applyServerSideEncryptionByDefault().sseAlgorithmAsString());
-        Optional<ObjectLockConfiguration> lock = ifThere(() -> storage.ask(s3 -> s3.getObjectLockConfiguration(of -> of.bucket(bucket)
+        Optional<ObjectLockConfiguration> lock = ifAvailable(() -> storage.call(s3 -> s3.getObjectLockConfiguration(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(session)))).objectLockConfiguration());
         return Html.of("<dl class=\"facts\"><dt>Default encryption<dd>{}<dt>Object Lock<dd>{}</dl>", encryption.orElse("Disabled (clients can request encryption per object)"),
                 lock.map(SettingsPage::lock).orElse("Disabled"));
@@ -127,30 +127,30 @@ public final class SettingsPage {
     }
 
     /** Returns the setting, or empty if it is not configured or access is denied. */
-    private static <T> Optional<T> ifThere(Supplier<T> question) {
+    private static <T> Optional<T> ifAvailable(Supplier<T> request) {
         try {
-            return Optional.ofNullable(question.get());
+            return Optional.ofNullable(request.get());
         } catch (HttpException none) {
             return Optional.empty();
         }
     }
 
-    private Html readers(LoginSession session, String bucket) {
-        boolean byPolicy = ifThere(() -> storage.ask(s3 -> s3.getBucketPolicyStatus(
+    private Html publicAccess(LoginSession session, String bucket) {
+        boolean byPolicy = ifAvailable(() -> storage.call(s3 -> s3.getBucketPolicyStatus(
                 of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))).map(found -> found.policyStatus().isPublic())
                 .orElse(false);
-        boolean byList = ifThere(() -> storage.ask(s3 -> s3.getBucketAcl(of -> of.bucket(bucket)
+        boolean byAcl = ifAvailable(() -> storage.call(s3 -> s3.getBucketAcl(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(session)))))
                 .map(found -> found.grants().stream().map(Grant::grantee).anyMatch(grantee -> ALL_USERS.equals(grantee.uri())))
                         .orElse(false);
-        if (!byPolicy && !byList) return Html.of("{} Only users with a policy that allows it have access.", Table.state("good", "Not public."));
+        if (!byPolicy && !byAcl) return Html.of("{} Only users with a policy that allows it have access.", Table.state("good", "Not public."));
         return Html.of("{} Anyone can read this bucket without credentials: {}.", Table.state("fair", "Public."), byPolicy ? "granted by the bucket policy"
                 : "granted by the bucket ACL");
     }
 
     private Html ownerForm(LoginSession session, String bucket) throws IOException {
-        String owner = rights.owner(bucket);
-        if (!session.may(Right.CONFIGURE)) return Html.of("<p>{}</p>", owner.isEmpty() ? "No owner" : owner);
+        String owner = permissions.owner(bucket);
+        if (!session.may(Permission.CONFIGURE)) return Html.of("<p>{}</p>", owner.isEmpty() ? "No owner" : owner);
         return Html.of("""
                 <form method="post" action="bucket-owner" class="line"><input type="hidden" name="bucket" value="{}">
                 <input name="owner" value="{}" required pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="No owner" aria-label="Owner"
@@ -158,11 +158,11 @@ public final class SettingsPage {
     }
 
     private Html quotaForm(LoginSession session, String bucket) throws IOException {
-        OptionalLong quota = figures.quota(bucket);
-        OptionalLong used = figures.bytes(bucket);
+        OptionalLong quota = stats.quota(bucket);
+        OptionalLong used = stats.bytes(bucket);
         Html now = Html.of("<p>{}{}</p>", quota.isPresent() ? Html.of("Limit: {}", Amounts.size(quota.getAsLong())) : "No limit",
                 used.isPresent() ? Html.of(" ({} used).", Amounts.size(used.getAsLong())) : ".");
-        if (!session.may(Right.CONFIGURE)) return now;
+        if (!session.may(Permission.CONFIGURE)) return now;
         return now.plus(Html.of("""
                 <form method="post" action="bucket-quota" class="line"><input type="hidden" name="bucket" value="{}">
                 <label>Limit <input name="size" type="number" min="0" value="{}" required> MiB</label><button>Save</button>
@@ -170,15 +170,15 @@ public final class SettingsPage {
     }
 
     private Html versionsForm(LoginSession session, String bucket, boolean mayChange) {
-        boolean isOn = ifThere(() -> storage.ask(s3 -> s3.getBucketVersioning(
+        boolean isOn = ifAvailable(() -> storage.call(s3 -> s3.getBucketVersioning(
                 of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).status())
                 .filter(BucketVersioningStatus.ENABLED::equals).isPresent();
-        String meaning = isOn ? "Enabled. Overwritten and deleted objects can be restored." : "Not enabled. Overwritten and deleted objects cannot be restored.";
-        if (!mayChange) return Html.of("<p>{}</p>", meaning);
+        String description = isOn ? "Enabled. Overwritten and deleted objects can be restored." : "Not enabled. Overwritten and deleted objects cannot be restored.";
+        if (!mayChange) return Html.of("<p>{}</p>", description);
         return Html.of("""
                 <form method="post" action="bucket-versions" class="line"><input type="hidden" name="bucket" value="{}"><span>{}</span>
                 <button name="to" value="{}">{}</button></form>
-                """, bucket, meaning,
+                """, bucket, description,
                 isOn ? "Suspended" : "Enabled", isOn ? "Suspend versioning" : "Enable versioning");
     }
 
@@ -186,52 +186,52 @@ public final class SettingsPage {
         return PageLinks.to("bucket", "name", bucket);
     }
 
-    private Response versions(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        BucketVersioningStatus to = BucketVersioningStatus.fromValue(visit.required("to"));
-        visit.changes("versioning of bucket " + bucket + " set to " + to);
-        storage.ask(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))
+    private Response versions(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        BucketVersioningStatus to = BucketVersioningStatus.fromValue(context.required("to"));
+        context.audit("versioning of bucket " + bucket + " set to " + to);
+        storage.call(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))
                 .versioningConfiguration(versions -> versions.status(to))));
-        return visit.done(to == BucketVersioningStatus.ENABLED ? "Versioning enabled." : "Versioning suspended.",
+        return context.done(to == BucketVersioningStatus.ENABLED ? "Versioning enabled." : "Versioning suspended.",
                 link(bucket));
     }
 
-    private Response quota(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        String size = visit.required("size");
+    private Response quota(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        String size = context.required("size");
         if (!size.matches("[0-9]{1,12}") || !bucket.matches("[a-zA-Z0-9._-]+")) {
             throw new HttpException(400, "the quota must be a whole number of MiB, got " + size);
         }
-        OptionalLong before = figures.quota(bucket);
-        visit.changes("quota of bucket " + bucket + " set to " + size + " MiB (was " + before.orElse(0) / MIB + ")");
-        commands.run(visit.session(), "s3.bucket.quota -name=" + bucket
+        OptionalLong before = stats.quota(bucket);
+        context.audit("quota of bucket " + bucket + " set to " + size + " MiB (was " + before.orElse(0) / MIB + ")");
+        commands.run(context.session(), "s3.bucket.quota -name=" + bucket
                 + (Long.parseLong(size) == 0 ? " -op=remove" : " -op=set -sizeMB=" + Long.parseLong(size)));
-        return visit.done(size.equals("0") ? "Quota removed." : "Quota set to " + size + " MiB.", link(bucket));
+        return context.done(size.equals("0") ? "Quota removed." : "Quota set to " + size + " MiB.", link(bucket));
     }
 
-    private Response owner(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        String owner = visit.required("owner");
+    private Response owner(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        String owner = context.required("owner");
         if (!owner.matches("[A-Za-z0-9_+=,.@-]+") || !bucket.matches("[a-zA-Z0-9._-]+")) {
             throw new HttpException(400, "the owner must be a valid user name, got " + owner);
         }
-        visit.changes("owner of bucket " + bucket + " set to " + owner + "; previous owner: " + rights.owner(bucket));
-        commands.run(visit.session(), "s3.bucket.owner -name=" + bucket + " -owner=" + owner);
-        return visit.done("Bucket owner set to " + owner + ".", link(bucket));
+        context.audit("owner of bucket " + bucket + " set to " + owner + "; previous owner: " + permissions.owner(bucket));
+        commands.run(context.session(), "s3.bucket.owner -name=" + bucket + " -owner=" + owner);
+        return context.done("Bucket owner set to " + owner + ".", link(bucket));
     }
 
-    private Response policy(Visit visit) throws IOException {
-        String bucket = visit.required("bucket");
-        String policy = visit.field("policy").strip();
-        String before = BucketPolicy.of(storage, visit.session(), bucket);
-        visit.changes("policy of bucket " + bucket + " set to " + (policy.isEmpty() ? "none" : policy) + "; previous policy: " + (before.isEmpty()
+    private Response policy(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        String policy = context.field("policy").strip();
+        String before = BucketPolicy.of(storage, context.session(), bucket);
+        context.audit("policy of bucket " + bucket + " set to " + (policy.isEmpty() ? "none" : policy) + "; previous policy: " + (before.isEmpty()
                 ? "none" : before));
         if (policy.isEmpty()) {
-            storage.ask(s3 -> s3.deleteBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(visit.session()))));
+            storage.call(s3 -> s3.deleteBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
         } else {
-            storage.ask(s3 -> s3.putBucketPolicy(
-                    of -> of.bucket(bucket).policy(policy).overrideConfiguration(UserStorage.as(visit.session()))));
+            storage.call(s3 -> s3.putBucketPolicy(
+                    of -> of.bucket(bucket).policy(policy).overrideConfiguration(UserStorage.as(context.session()))));
         }
-        return visit.done(policy.isEmpty() ? "Bucket policy deleted." : "Bucket policy saved.", link(bucket));
+        return context.done(policy.isEmpty() ? "Bucket policy deleted." : "Bucket policy saved.", link(bucket));
     }
 }

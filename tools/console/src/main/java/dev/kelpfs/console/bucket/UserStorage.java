@@ -31,8 +31,8 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
  * apply in the console. Thread-safe.
  */
 public final class UserStorage implements AutoCloseable {
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration SILENCE = Duration.ofSeconds(60);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
     private static final int SERVER_ERROR = 500;
 
     private record Connection(URI gateway, S3Client client) {}
@@ -61,8 +61,8 @@ public final class UserStorage implements AutoCloseable {
     /** Initializes the S3 client, which takes about a second, while the user is viewing the first page. */
     public void warmUp(LoginSession session) {
         try {
-            ask(s3 -> s3.listBuckets(all -> all.overrideConfiguration(as(session))));
-        } catch (HttpException refused) {
+            call(s3 -> s3.listBuckets(all -> all.overrideConfiguration(as(session))));
+        } catch (HttpException rejected) {
             // The error is shown when the user opens the bucket list.
         }
     }
@@ -72,20 +72,20 @@ public final class UserStorage implements AutoCloseable {
      *
      * @throws HttpException with the gateway's error message if the request is rejected
      */
-    public <T> T ask(Function<S3Client, T> request) {
+    public <T> T call(Function<S3Client, T> request) {
         try {
             return request.apply(client());
-        } catch (S3Exception refused) {
-            throw new HttpException(refused.statusCode() < 400 || refused.statusCode() > 599 ? SERVER_ERROR : refused.statusCode(),
-                    reason(refused));
+        } catch (S3Exception rejected) {
+            throw new HttpException(rejected.statusCode() < 400 || rejected.statusCode() > 599 ? SERVER_ERROR : rejected.statusCode(),
+                    reason(rejected));
         } catch (SdkClientException unreachable) {
             throw new HttpException(502, "the S3 gateway is unreachable: " + unreachable.getMessage());
         }
     }
 
-    private static String reason(S3Exception refused) {
-        String said = refused.awsErrorDetails() == null ? "" : refused.awsErrorDetails().errorMessage();
-        return said == null || said.isEmpty() ? "the S3 gateway rejected the request (" + refused.statusCode() + ")" : said;
+    private static String reason(S3Exception rejected) {
+        String message = rejected.awsErrorDetails() == null ? "" : rejected.awsErrorDetails().errorMessage();
+        return message == null || message.isEmpty() ? "the S3 gateway rejected the request (" + rejected.statusCode() + ")" : message;
     }
 
     /** Applies the user's credentials to a request. */
@@ -99,7 +99,7 @@ public final class UserStorage implements AutoCloseable {
      * @param host scheme and host at which the recipient reaches the gateway
      * @param sign creates the URL
      */
-    public static URL signed(LoginSession session, URI host, Function<S3Presigner, URL> sign) {
+    public static URL presign(LoginSession session, URI host, Function<S3Presigner, URL> sign) {
         try (S3Presigner presigner = S3Presigner.builder().region(Region.US_EAST_1).endpointOverride(host)
                 .serviceConfiguration(S3Configuration.builder().pathStyleAccessEnabled(true).build())
                 .credentialsProvider(credentials(session)).build()) {
@@ -115,19 +115,19 @@ public final class UserStorage implements AutoCloseable {
 
     private S3Client client() {
         URI now = gateway();
-        Optional<Connection> known = requireNonNull(connection.get());
-        if (known.isPresent() && known.get().gateway.equals(now)) return known.get().client;
+        Optional<Connection> current = requireNonNull(connection.get());
+        if (current.isPresent() && current.get().gateway.equals(now)) return current.get().client;
         synchronized (connection) {
-            known = requireNonNull(connection.get());
-            if (known.isPresent() && known.get().gateway.equals(now)) return known.get().client;
-            S3Client made = S3Client.builder()
-                    .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(SILENCE))
+            current = requireNonNull(connection.get());
+            if (current.isPresent() && current.get().gateway.equals(now)) return current.get().client;
+            S3Client created = S3Client.builder()
+                    .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(SOCKET_TIMEOUT))
                     .region(Region.US_EAST_1).endpointOverride(now).forcePathStyle(true)
                     .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                     .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                     .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("none", "none"))).build();
-            connection.set(Optional.of(new Connection(now, made)));
-            return made;
+            connection.set(Optional.of(new Connection(now, created)));
+            return created;
         }
     }
 

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /** The version list of an object. */
 final class Versions {
-    private static final int MOST = 100;
+    private static final int MAX_VERSIONS = 100;
 
     private record Row(Instant changed, Html html) {}
 
@@ -30,9 +30,9 @@ final class Versions {
     Html of(LoginSession session, String bucket, String key) {
         ListObjectVersionsResponse page;
         try {
-            page = storage.ask(s3 -> s3.listObjectVersions(
-                    wanted -> wanted.bucket(bucket).prefix(key).maxKeys(MOST).overrideConfiguration(UserStorage.as(session))));
-        } catch (HttpException refused) {
+            page = storage.call(s3 -> s3.listObjectVersions(
+                    builder -> builder.bucket(bucket).prefix(key).maxKeys(MAX_VERSIONS).overrideConfiguration(UserStorage.as(session))));
+        } catch (HttpException rejected) {
             return Html.NONE;
         }
         List<Row> rows = new ArrayList<>();

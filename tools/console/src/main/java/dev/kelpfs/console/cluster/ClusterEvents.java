@@ -39,8 +39,8 @@ public final class ClusterEvents {
         Set<String> connected = now.topology().nodes().map(NodeView::id).collect(Collectors.toSet());
         downBefore.stream().filter(connected::contains).sorted()
                 .forEach(server -> events.add(Event.of(now.time(), "volume server " + server + " is back online")));
-        int lackedBefore = before.map(view -> view.lackingCopies().size()).orElse(0);
-        if (lackedBefore > 0 && now.lackingCopies().isEmpty()) events.add(Event.of(now.time(), "all volumes are fully replicated again"));
+        int underReplicatedBefore = before.map(view -> view.underReplicated().size()).orElse(0);
+        if (underReplicatedBefore > 0 && now.underReplicated().isEmpty()) events.add(Event.of(now.time(), "all volumes are fully replicated again"));
         return events;
     }
 

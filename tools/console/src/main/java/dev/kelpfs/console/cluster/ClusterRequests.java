@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /** Collects request totals from client-facing servers: filers and S3 gateways, or volume servers if there are none. */
 public final class ClusterRequests {
-    private static final Duration LONGEST = Duration.ofSeconds(2);
-    private static final int MOST_SERVERS = 50;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final int MAX_SERVERS = 50;
 
     private final MasterRpc masters;
     private final RpcChannels channels;
@@ -35,8 +35,8 @@ public final class ClusterRequests {
         List<RequestTotals> found = new ArrayList<>();
         for (ServerAddress server : servers()) {
             try {
-                found.add(RequestTotalsService.ask(channels.to(server), LONGEST));
-            } catch (StatusRuntimeException | IllegalArgumentException silent) {
+                found.add(RequestTotalsService.fetch(channels.to(server), TIMEOUT));
+            } catch (StatusRuntimeException | IllegalArgumentException unreachable) {
                 // The server is down, or is a SeaweedFS server, which does not report totals.
             }
         }
@@ -50,9 +50,9 @@ public final class ClusterRequests {
                 for (Members.Member member : Members.of(masters, kind, "")) servers.add(ServerAddress.parse(member.address()));
             }
             if (servers.isEmpty()) cluster.view().topology().nodes().map(NodeView::server).flatMap(Optional::stream).forEach(servers::add);
-        } catch (ServerCallException | HttpException | IllegalArgumentException silent) {
+        } catch (ServerCallException | HttpException | IllegalArgumentException unreachable) {
             return List.of();
         }
-        return servers.stream().limit(MOST_SERVERS).toList();
+        return servers.stream().limit(MAX_SERVERS).toList();
     }
 }

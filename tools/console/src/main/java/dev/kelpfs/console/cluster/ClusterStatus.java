@@ -38,14 +38,14 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
     }
 
     /** Returns the available but under-replicated volumes, grouped by the number of missing replicas. */
-    public Map<Integer, List<Long>> lackingCopies() {
-        Map<Long, List<VolumeRow>> copies = topology.volumes().collect(Collectors.groupingBy(VolumeRow::id));
-        Map<Integer, List<Long>> lacking = new TreeMap<>();
-        copies.forEach((id, rows) -> {
-            int missing = rows.getFirst().copies() - rows.size();
-            if (missing > 0) lacking.computeIfAbsent(missing, _ -> new ArrayList<>()).add(id);
+    public Map<Integer, List<Long>> underReplicated() {
+        Map<Long, List<VolumeRow>> replicas = topology.volumes().collect(Collectors.groupingBy(VolumeRow::id));
+        Map<Integer, List<Long>> byMissingCount = new TreeMap<>();
+        replicas.forEach((id, rows) -> {
+            int missing = rows.getFirst().requiredReplicas() - rows.size();
+            if (missing > 0) byMissingCount.computeIfAbsent(missing, _ -> new ArrayList<>()).add(id);
         });
-        return lacking;
+        return byMissingCount;
     }
 
     /** Returns the health issues, most severe first. */
@@ -54,7 +54,7 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         Set<String> shown = new HashSet<>();
         failure.ifPresent(reason -> add(found, "The masters are unreachable: " + reason, true));
         long single = topology.volumes().collect(Collectors.groupingBy(VolumeRow::id)).values().stream()
-                .filter(rows -> rows.size() == 1 && rows.getFirst().copies() > 1).count();
+                .filter(rows -> rows.size() == 1 && rows.getFirst().requiredReplicas() > 1).count();
         boolean isPaused = health.instructions().getPausedEpochSeconds() != 0;
         if (single > 0) {
             add(found, single + (single == 1 ? " volume has only one replica left" : " volumes have only one replica left") + "; a disk failure would cause data loss" + (isPaused ? "" : ". Missing replicas are recreated automatically as soon as there is free capacity"), true);
@@ -62,7 +62,7 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         if (isPaused) {
             shown.add("repairs have been paused since");
             found.put("paused", new Problem(Html.of("Repairs were paused at {} by {}, so missing replicas are not being recreated. Resume them on" + " the Repairs page", Amounts.time(Instant.ofEpochSecond(health.instructions().getPausedEpochSeconds())),
-                    health.instructions().getPausedBy()), !lackingCopies().isEmpty()));
+                    health.instructions().getPausedBy()), !underReplicated().isEmpty()));
         }
         for (DownServer server : health.down()) {
             shown.add(server.toString());
@@ -71,10 +71,10 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
                     new Problem(Html.of("Volume server {} has been down since {} and holds {}. Restart it, or check its host" + " and network", server.server(), Amounts.time(Instant.parse(server.since())), volumes), true));
         }
         for (String problem : health.problems()) {
-            if (shown.stream().noneMatch(problem::contains)) add(found, capital(problem), false);
+            if (shown.stream().noneMatch(problem::contains)) add(found, capitalize(problem), false);
         }
-        long fewer = lackingCopies().values().stream().mapToLong(List::size).sum() - single;
-        if (fewer > 0) add(found, fewer + (fewer == 1 ? " volume is under-replicated" : " volumes are under-replicated")
+        long degraded = underReplicated().values().stream().mapToLong(List::size).sum() - single;
+        if (degraded > 0) add(found, degraded + (degraded == 1 ? " volume is under-replicated" : " volumes are under-replicated")
                 + (isPaused ? "" : "; automatic repair will start shortly"),
                 false);
         if (topology.usage().isEmpty()) add(found, "No volume servers are connected; reads and writes are unavailable", true);
@@ -85,7 +85,7 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         problems.put(text, new Problem(Html.of("{}", text), isSevere));
     }
 
-    private static String capital(String text) {
+    private static String capitalize(String text) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.console.history.Figure;
+import dev.kelpfs.console.history.ChartMetric;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.client.MasterRpc;
@@ -27,24 +27,24 @@ import org.jspecify.annotations.Nullable;
  * and for longer if the call is slow, since the response lists every volume. Thread-safe.
  */
 public final class ClusterWatch {
-    private static final Duration FRESH = Duration.ofSeconds(3);
-    private static final Duration UNSEEN_FRESH = Duration.ofMinutes(1);
+    private static final Duration MIN_TTL = Duration.ofSeconds(3);
+    private static final Duration IDLE_MIN_TTL = Duration.ofMinutes(1);
     /** Cache TTL as a multiple of the call's latency, with and without active viewers. */
-    private static final int TIMES_AS_LONG = 5;
-    private static final int UNSEEN_TIMES_AS_LONG = 100;
-    private static final Duration STATES_FRESH = Duration.ofMinutes(1);
+    private static final int TTL_FACTOR = 5;
+    private static final int IDLE_TTL_FACTOR = 100;
+    private static final Duration STATES_TTL = Duration.ofMinutes(1);
 
     private final MasterRpc masters;
     private final ServerStates servers;
     private final ServerEnvironment environment;
-    private final ReentrantLock asking = new ReentrantLock();
+    private final ReentrantLock refreshLock = new ReentrantLock();
     private final Map<String, Long> stored = new ConcurrentHashMap<>();
     private final List<BiConsumer<Optional<ClusterStatus>, ClusterStatus>> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable ClusterStatus last;
-    private volatile long askedNanos;
-    private volatile boolean isOutdated;
+    private volatile long refreshedNanos;
+    private volatile boolean isStale;
     /** Latency of the last refresh. */
-    private volatile Duration took = Duration.ZERO;
+    private volatile Duration latency = Duration.ZERO;
     private volatile Map<String, Long> sizes = Map.of();
     private final AtomicLong statesNanos = new AtomicLong();
     private final AtomicBoolean hasStates = new AtomicBoolean();
@@ -61,31 +61,31 @@ public final class ClusterWatch {
      * @throws HttpException 503 if no master has ever responded
      */
     public ClusterStatus view() {
-        ClusterStatus known = last;
-        if (known != null && !isOutdated && isFresh(askedNanos, usedFor(took, FRESH, TIMES_AS_LONG))) return known;
-        asking.lock();
+        ClusterStatus cached = last;
+        if (cached != null && !isStale && isFresh(refreshedNanos, cacheTtl(latency, MIN_TTL, TTL_FACTOR))) return cached;
+        refreshLock.lock();
         try {
-            known = last;
-            if (known != null && !isOutdated && isFresh(askedNanos, usedFor(took, FRESH, TIMES_AS_LONG))) return known;
-            isOutdated = false;
+            cached = last;
+            if (cached != null && !isStale && isFresh(refreshedNanos, cacheTtl(latency, MIN_TTL, TTL_FACTOR))) return cached;
+            isStale = false;
             long startNanos = environment.ticker().nanos();
-            ClusterStatus now = ask(known);
+            ClusterStatus now = fetch(cached);
             // The latency of a failed call is no indication of cluster size.
-            took = now.failure().isEmpty() ? environment.ticker().since(startNanos) : Duration.ZERO;
+            latency = now.failure().isEmpty() ? environment.ticker().since(startNanos) : Duration.ZERO;
             last = now;
             if (now.failure().isEmpty()) sizes = Sizes.byCollection(now.topology());
             now.topology().nodes().forEach(node -> stored.put(node.id(), node.sums().size()));
-            for (var listener : listeners) listener.accept(Optional.ofNullable(known), now);
-            askedNanos = environment.ticker().nanos();
+            for (var listener : listeners) listener.accept(Optional.ofNullable(cached), now);
+            refreshedNanos = environment.ticker().nanos();
             return now;
         } finally {
-            asking.unlock();
+            refreshLock.unlock();
         }
     }
 
     /** Invalidates the cached state after a change, so that the next call refreshes it. */
     public void changed() {
-        isOutdated = true;
+        isStale = true;
     }
 
     /** Registers a listener that receives the previous and the new snapshot on each refresh. */
@@ -104,24 +104,24 @@ public final class ClusterWatch {
      *
      * @param minTtl lower bound of the result
      */
-    static Duration usedFor(Duration took, Duration atLeast, int timesAsLong) {
-        Duration longer = Duration.ofNanos(took.toNanos() * timesAsLong);
-        return longer.compareTo(atLeast) > 0 ? longer : atLeast;
+    static Duration cacheTtl(Duration latency, Duration minTtl, int factor) {
+        Duration longer = Duration.ofNanos(latency.toNanos() * factor);
+        return longer.compareTo(minTtl) > 0 ? longer : minTtl;
     }
 
     private boolean isFresh(long nanos, Duration age) {
         return environment.ticker().since(nanos).compareTo(age) < 0;
     }
 
-    private ClusterStatus ask(@Nullable ClusterStatus known) {
+    private ClusterStatus fetch(@Nullable ClusterStatus cached) {
         try {
-            ClusterTopology topology = ClusterTopology.ask(masters);
-            return new ClusterStatus(topology, Health.ask(masters), masters.leader().http(), environment.clock().instant(),
+            ClusterTopology topology = ClusterTopology.fetch(masters);
+            return new ClusterStatus(topology, Health.fetch(masters), masters.leader().http(), environment.clock().instant(),
                     Optional.empty());
         } catch (ServerCallException failed) {
             String reason = String.valueOf(failed.getMessage());
-            if (known == null) throw new HttpException(503, reason);
-            return known.failing(reason);
+            if (cached == null) throw new HttpException(503, reason);
+            return cached.failing(reason);
         }
     }
 
@@ -130,13 +130,13 @@ public final class ClusterWatch {
      * servers.
      */
     ServerStates servers() {
-        if (!hasStates.get()) askServers();
+        if (!hasStates.get()) refreshServers();
         return servers;
     }
 
-    private void askServers() {
+    private void refreshServers() {
         statesNanos.set(environment.ticker().nanos());
-        servers.ask(view().topology().nodes().toList());
+        servers.refresh(view().topology().nodes().toList());
         hasStates.set(true);
     }
 
@@ -146,12 +146,12 @@ public final class ClusterWatch {
      */
     public void measure(double[] row) {
         try {
-            ClusterStatus known = last;
-            ClusterStatus now = known != null && isFresh(askedNanos, usedFor(took, UNSEEN_FRESH, UNSEEN_TIMES_AS_LONG)) ? known : view();
-            row[Figure.STORED_BYTES.ordinal()] = now.topology().nodes().mapToLong(node -> node.sums().size()).sum();
-            if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_FRESH)) askServers();
-            servers.space().ifPresent(disks -> row[Figure.FREE_BYTES.ordinal()] = disks.free());
-        } catch (HttpException silent) {
+            ClusterStatus cached = last;
+            ClusterStatus now = cached != null && isFresh(refreshedNanos, cacheTtl(latency, IDLE_MIN_TTL, IDLE_TTL_FACTOR)) ? cached : view();
+            row[ChartMetric.STORED_BYTES.ordinal()] = now.topology().nodes().mapToLong(node -> node.sums().size()).sum();
+            if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_TTL)) refreshServers();
+            servers.space().ifPresent(disks -> row[ChartMetric.FREE_BYTES.ordinal()] = disks.free());
+        } catch (HttpException unreachable) {
             // Leave these metrics unknown.
         }
     }
@@ -161,7 +161,7 @@ public final class ClusterWatch {
         try {
             view();
             return OptionalLong.of(sizes.getOrDefault(collection, 0L));
-        } catch (HttpException silent) {
+        } catch (HttpException unreachable) {
             return OptionalLong.empty();
         }
     }

@@ -2,10 +2,10 @@ package dev.kelpfs.console.cluster;
 
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -32,7 +32,7 @@ public final class FlagsPage {
     }
 
     public Page page() {
-        return Page.of(PATH, "", Right.READ, this::show);
+        return Page.of(PATH, "", Permission.READ, this::show);
     }
 
     /** Returns a link to a server's flags page. */
@@ -40,16 +40,16 @@ public final class FlagsPage {
         return Html.of("<a href=\"{}\" title=\"Version and flags\">{}</a>", PageLinks.to(PATH, "server", server), server);
     }
 
-    private Response show(Visit visit) {
-        String name = visit.requiredParameter("server");
-        ServerFlags server = ServerFlags.ask(channels, known(name));
+    private Response show(PageContext context) {
+        String name = context.requiredParameter("server");
+        ServerFlags server = ServerFlags.fetch(channels, resolveMember(name));
         String title = "Configuration of " + name;
         if (!server.error().isEmpty()) {
-            return visit.show(title, "cluster.ps -flags", Html.of("<p class=\"empty\">Flags are unavailable: {}.</p>", server.error()));
+            return context.show(title, "cluster.ps -flags", Html.of("<p class=\"empty\">Flags are unavailable: {}.</p>", server.error()));
         }
         List<Html> changed = server.flags().stream().filter(ProcessFlags.Value::isChanged).map(FlagsPage::row).toList();
         List<Html> others = server.flags().stream().filter(flag -> !flag.isChanged()).map(FlagsPage::row).toList();
-        return visit.show(title, "cluster.ps -flags", Html.of("""
+        return context.show(title, "cluster.ps -flags", Html.of("""
                 <p>{}</p>
                 {}
                 <details><summary>{}</summary>{}</details>
@@ -64,12 +64,12 @@ public final class FlagsPage {
     /**
      * Resolves a name to a cluster member, so that a crafted link cannot make the console contact an arbitrary address.
      */
-    private ServerAddress known(String name) {
+    private ServerAddress resolveMember(String name) {
         try {
             return Members.allServers(masters, cluster.view().topology(), "").stream().filter(server -> server.http().equals(name))
                     .findFirst().orElseThrow(() -> new HttpException(404, "server " + name + " is not connected"));
-        } catch (ServerCallException silent) {
-            throw new HttpException(503, String.valueOf(silent.getMessage()));
+        } catch (ServerCallException unreachable) {
+            throw new HttpException(503, String.valueOf(unreachable.getMessage()));
         }
     }
 

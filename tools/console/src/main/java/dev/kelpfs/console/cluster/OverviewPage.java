@@ -2,16 +2,16 @@ package dev.kelpfs.console.cluster;
 
 import dev.kelpfs.console.cluster.ClusterStatus.Problem;
 import dev.kelpfs.console.history.Chart;
-import dev.kelpfs.console.history.Figure;
+import dev.kelpfs.console.history.ChartMetric;
 import dev.kelpfs.console.history.FillRate;
 import dev.kelpfs.console.history.History;
 import dev.kelpfs.console.history.HistoryRow;
 import dev.kelpfs.console.history.Span;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.Response;
 import java.util.List;
 import java.util.Optional;
@@ -29,25 +29,25 @@ public final class OverviewPage {
     }
 
     public Page page() {
-        return Page.of("", "Overview", Right.READ, this::show);
+        return Page.of("", "Overview", Permission.READ, this::show);
     }
 
-    private Response show(Visit visit) {
+    private Response show(PageContext context) {
         ClusterStatus view = cluster.view();
-        Span span = visit.parameter("span").equals("day") ? Span.DAY : Span.HOUR;
+        Span span = context.parameter("span").equals("day") ? Span.DAY : Span.HOUR;
         List<HistoryRow> rows = history.rows(span);
-        return visit.show("Overview", "cluster.check", Html.of("""
+        return context.show("Overview", "cluster.check", Html.of("""
                 {}
                 {}
                 <section><div class="head"><h2>Requests</h2><nav aria-label="Time range"><ul class="choice">
                 <li><a href="./"{}>1 hour</a><li>
                 <a href="?span=day"{}>24 hours</a></ul></nav></div>
                 <div class="charts">{}{}</div></section>
-                """, health(view), room(), current(span == Span.HOUR), current(span == Span.DAY),
-                Chart.of("Requests per second", span, rows, List.of(new Chart.Line(Figure.READS, "reads"),
-                        new Chart.Line(Figure.WRITES, "writes"), new Chart.Line(Figure.ERRORS, "errors"))),
-                Chart.of("Latency (ms)", span, rows, List.of(new Chart.Line(Figure.TYPICAL_MILLIS, "p50"),
-                        new Chart.Line(Figure.SLOW_MILLIS, "p99")))));
+                """, health(view), capacity(), current(span == Span.HOUR), current(span == Span.DAY),
+                Chart.of("Requests per second", span, rows, List.of(new Chart.Line(ChartMetric.READS, "reads"),
+                        new Chart.Line(ChartMetric.WRITES, "writes"), new Chart.Line(ChartMetric.ERRORS, "errors"))),
+                Chart.of("Latency (ms)", span, rows, List.of(new Chart.Line(ChartMetric.P50_MILLIS, "p50"),
+                        new Chart.Line(ChartMetric.P99_MILLIS, "p99")))));
     }
 
     private static Html current(boolean isCurrent) {
@@ -68,11 +68,11 @@ public final class OverviewPage {
                 <p><a class="button" href="servers">View servers</a>{}</p></section>
                 """, isSevere ? "bad" : "fair", problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
                 Html.join(problems.stream().map(problem -> Html.of("<li>{}.", problem.text()))),
-                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">View volumes</a> <a class=\"button\"" + " href=\"repairs\">View repairs</a>").when(!view.lackingCopies().isEmpty()
+                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">View volumes</a> <a class=\"button\"" + " href=\"repairs\">View repairs</a>").when(!view.underReplicated().isEmpty()
                         || view.health().instructions().getPausedEpochSeconds() != 0));
     }
 
-    private Html room() {
+    private Html capacity() {
         Optional<ServerStates.Space> space = cluster.servers().space();
         if (space.isEmpty() || space.get().all() == 0) return Html.NONE;
         ServerStates.Space disks = space.get();
@@ -83,7 +83,7 @@ public final class OverviewPage {
                 <meter min="0" max="100" high="85" value="{}" aria-label="{}% used"></meter>
                 <p><strong>{} free</strong> of {}{}</p></section>
                 """, used, used, Amounts.size(disks.free()), Amounts.size(disks.all()),
-                growth.map(now -> Html.of(" · growing by {} per day · <strong>full in about {}</strong>", Amounts.bytes((long) now.bytesADay()),
+                growth.map(now -> Html.of(" · growing by {} per day · <strong>full in about {}</strong>", Amounts.bytes((long) now.bytesPerDay()),
                         Amounts.span(now.untilFull()))).orElse(Html.NONE));
     }
 }

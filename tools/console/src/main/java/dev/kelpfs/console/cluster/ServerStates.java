@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 
 /** Status reported by the volume servers: disks, version and mode. Thread-safe. */
 final class ServerStates {
-    private static final Duration LONGEST = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** Low bits of the free space to ignore, since it varies slightly between two reports of the same disk. */
     private static final int FREE_BITS = 28;
 
@@ -39,19 +39,19 @@ final class ServerStates {
     }
 
     /** Queries all servers concurrently. Unresponsive servers are omitted until they respond. */
-    void ask(List<NodeView> nodes) {
-        Map<String, VolumeServerStatusResponse> answers = new ConcurrentHashMap<>();
+    void refresh(List<NodeView> nodes) {
+        Map<String, VolumeServerStatusResponse> responses = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (NodeView node : nodes) node.server().ifPresent(server -> threads.execute(() -> ask(node.id(), server, answers)));
+            for (NodeView node : nodes) node.server().ifPresent(server -> threads.execute(() -> refresh(node.id(), server, responses)));
         }
-        byNode = Map.copyOf(answers);
+        byNode = Map.copyOf(responses);
     }
 
-    private void ask(String node, ServerAddress server, Map<String, VolumeServerStatusResponse> answers) {
+    private void refresh(String node, ServerAddress server, Map<String, VolumeServerStatusResponse> responses) {
         try {
-            answers.put(node, volumeServers.ask("disk status request", server, LONGEST,
+            responses.put(node, volumeServers.send("disk status request", server, TIMEOUT,
                     stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
-        } catch (ServerCallException silent) {
+        } catch (ServerCallException unreachable) {
             // It is included again once it responds.
         }
     }

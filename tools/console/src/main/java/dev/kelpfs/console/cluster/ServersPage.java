@@ -3,10 +3,10 @@ package dev.kelpfs.console.cluster;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.work.JobPages;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.Response;
@@ -37,34 +37,34 @@ public final class ServersPage {
     }
 
     public Page page() {
-        return Page.of("servers", "Servers", Right.READ, this::show);
+        return Page.of("servers", "Servers", Permission.READ, this::show);
     }
 
-    private Response show(Visit visit) {
+    private Response show(PageContext context) {
         ClusterStatus view = cluster.view();
         List<Html> rows = new ArrayList<>();
-        for (DownServer down : view.health().down()) rows.add(down(visit.session(), down));
+        for (DownServer down : view.health().down()) rows.add(down(context.session(), down));
         for (DataCenterView center : view.topology().dataCenters()) {
             for (RackView rack : center.racks()) {
-                for (NodeView node : rack.nodes()) rows.add(up(visit.session(), center.id() + " / " + rack.id(), node));
+                for (NodeView node : rack.nodes()) rows.add(up(context.session(), center.id() + " / " + rack.id(), node));
             }
         }
-        return visit.show("Servers", "cluster.ps", Html.of("""
+        return context.show("Servers", "cluster.ps", Html.of("""
                 {}
                 <section><h2>Other servers</h2>{}{}</section>
                 """, Table.of("Volume servers", List.of("Volume server", "Status", "Data center / rack", "#Volumes", "#Used", "Disk", "Version",
                         "-Actions"), rows, "No volume servers are connected."),
                 Table.of("Other servers", List.of("Server", "Role", "Version", "Online since"), others(view), "No other servers."),
-                JobPages.button("transfer", "Transfer leadership").when(visit.session().may(Right.CONFIGURE))));
+                JobPages.button("transfer", "Transfer leadership").when(context.session().may(Permission.CONFIGURE))));
     }
 
     private List<Html> others(ClusterStatus view) {
         List<Html> rows = new ArrayList<>();
         try {
             for (ServerAddress master : Members.masters(masters)) {
-                boolean leads = master.http().equals(view.leader());
+                boolean isLeader = master.http().equals(view.leader());
                 rows.add(Html.of("<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>", FlagsPage.link(master.http()),
-                        leads ? Html.of(", {}", Table.state("good", "Leader")) : Html.NONE,
+                        isLeader ? Html.of(", {}", Table.state("good", "Leader")) : Html.NONE,
                         version(view.health().versions().getOrDefault(master.http(), ""))));
             }
             for (String kind : List.of("filer", "s3")) {
@@ -75,8 +75,8 @@ public final class ServersPage {
                             member.createdAt().isEmpty() ? "" : Amounts.time(Instant.parse(member.createdAt()))));
                 }
             }
-        } catch (ServerCallException | IllegalArgumentException silent) {
-            rows.add(Html.of("<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), String.valueOf(silent.getMessage())));
+        } catch (ServerCallException | IllegalArgumentException unreachable) {
+            rows.add(Html.of("<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), String.valueOf(unreachable.getMessage())));
         }
         return rows;
     }
@@ -88,29 +88,29 @@ public final class ServersPage {
                 """, server.server(), Amounts.time(Instant.parse(server.since())), server.dataCenter(), server.rack(), server.volumes(),
                 cluster.lastStored(server.server()).isPresent() ? Amounts.size(cluster.lastStored(server.server()).getAsLong()) : "–",
                 menu("Decommission", JobPages.button("forget", "Remove from cluster", "server", server.server()))
-                        .when(session.may(Right.CONFIGURE)));
+                        .when(session.may(Permission.CONFIGURE)));
     }
 
-    private Html up(LoginSession session, String place, NodeView node) {
+    private Html up(LoginSession session, String location, NodeView node) {
         ServerStates servers = cluster.servers();
         Optional<VolumeServerStatusResponse> state = servers.of(node.id());
         long volumes = node.disks().stream().mapToLong(disk -> disk.volumes().size() + disk.ecVolumes().size()).sum();
         return Html.of("""
                 <tr><th scope="row">{}<td>{}<td>{}<td class="number">{}<td class="number">{}<td>{}<td>{}<td>{}""",
                 node.server().map(server -> FlagsPage.link(server.http())).orElse(Html.of("{}", node.id())),
-                state.filter(said -> said.getState().getMaintenance()).isPresent() ? Table.state("fair", "Maintenance")
-                        : Table.state("good", "Online"), place, volumes, Amounts.size(node.sums().size()),
+                state.filter(reported -> reported.getState().getMaintenance()).isPresent() ? Table.state("fair", "Maintenance")
+                        : Table.state("good", "Online"), location, volumes, Amounts.size(node.sums().size()),
                 servers.space(node.id()).map(ServersPage::disk).orElse(Html.of("–")),
-                state.map(said -> version(said.getVersion())).orElse("–"),
+                state.map(reported -> version(reported.getVersion())).orElse("–"),
                 menu("Maintenance", Html.of("{}{}{}",
                         JobPages.button("maintenance-on", "Enter maintenance mode", "server", node.id()),
                         JobPages.button("maintenance-off", "Exit maintenance mode", "server", node.id()),
-                        JobPages.button("evacuate", "Evacuate volumes", "server", node.id()))).when(session.may(Right.CONFIGURE)));
+                        JobPages.button("evacuate", "Evacuate volumes", "server", node.id()))).when(session.may(Permission.CONFIGURE)));
     }
 
     /** Extracts the Kelp version; Kelp servers also report the SeaweedFS version that they are compatible with. */
-    private static String version(String said) {
-        return said.replaceFirst(".*kelp-", "");
+    private static String version(String reported) {
+        return reported.replaceFirst(".*kelp-", "");
     }
 
     private static Html disk(ServerStates.Space space) {

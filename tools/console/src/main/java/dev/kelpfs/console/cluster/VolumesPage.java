@@ -3,10 +3,10 @@ package dev.kelpfs.console.cluster;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.work.JobPages;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.topology.EcRow;
@@ -22,29 +22,29 @@ import java.util.stream.Collectors;
 /** Lists volumes and their locations, with filtering and pagination. */
 public final class VolumesPage {
     private static final int ROWS = 200;
-    private static final double MUCH_GARBAGE = 0.3;
+    private static final double HIGH_GARBAGE_RATIO = 0.3;
 
     private final ClusterWatch cluster;
 
     /** One replica of a volume. */
-    private record Copy(String server, VolumeRow row) {}
+    private record Replica(String server, VolumeRow row) {}
 
     /** The shards of an erasure-coded volume on one server. */
     private record Shards(String server, EcRow row) {}
 
     /** A volume filter. */
     private enum State {
-        ALL("All", copies -> true),
-        FEW("Under-replicated", copies -> copies.size() < copies.getFirst().row.copies()),
-        READ_ONLY("Read-only", copies -> copies.stream().anyMatch(copy -> copy.row.readOnly())),
-        GARBAGE("High garbage ratio", copies -> garbage(copies) > MUCH_GARBAGE),
-        CODED("Erasure-coded", copies -> false);
+        ALL("All", replicas -> true),
+        FEW("Under-replicated", replicas -> replicas.size() < replicas.getFirst().row.requiredReplicas()),
+        READ_ONLY("Read-only", replicas -> replicas.stream().anyMatch(replica -> replica.row.readOnly())),
+        GARBAGE("High garbage ratio", replicas -> garbage(replicas) > HIGH_GARBAGE_RATIO),
+        CODED("Erasure-coded", replicas -> false);
 
         private final String text;
         @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless lambdas.
-        private final Predicate<List<Copy>> test;
+        private final Predicate<List<Replica>> test;
 
-        State(String text, Predicate<List<Copy>> test) {
+        State(String text, Predicate<List<Replica>> test) {
             this.text = text;
             this.test = test;
         }
@@ -60,31 +60,31 @@ public final class VolumesPage {
     }
 
     public Page page() {
-        return Page.of("volumes", "Volumes", Right.READ, this::show);
+        return Page.of("volumes", "Volumes", Permission.READ, this::show);
     }
 
-    private static double garbage(List<Copy> copies) {
-        return copies.stream().mapToDouble(copy -> copy.row.size() == 0 ? 0 : (double) copy.row.deletedByteCount() / copy.row.size()).max()
+    private static double garbage(List<Replica> replicas) {
+        return replicas.stream().mapToDouble(replica -> replica.row.size() == 0 ? 0 : (double) replica.row.deletedByteCount() / replica.row.size()).max()
                 .orElse(0);
     }
 
-    private Response show(Visit visit) {
-        State state = State.of(visit.parameter("state"));
-        String bucket = visit.parameter("bucket");
-        String server = visit.parameter("server");
-        long after = visit.parameter("after").matches("[0-9]{1,10}") ? Long.parseLong(visit.parameter("after")) : -1;
-        if (state == State.CODED) return coded(visit, bucket, server, after);
-        Map<Long, List<Copy>> volumes = new TreeMap<>();
+    private Response show(PageContext context) {
+        State state = State.of(context.parameter("state"));
+        String bucket = context.parameter("bucket");
+        String server = context.parameter("server");
+        long after = context.parameter("after").matches("[0-9]{1,10}") ? Long.parseLong(context.parameter("after")) : -1;
+        if (state == State.CODED) return showErasureCoded(context, bucket, server, after);
+        Map<Long, List<Replica>> volumes = new TreeMap<>();
         for (NodeView node : cluster.view().topology().nodes().toList()) {
             node.disks().forEach(disk -> disk.volumes().forEach(row ->
-                    volumes.computeIfAbsent(row.id(), _ -> new ArrayList<>()).add(new Copy(node.id(), row))));
+                    volumes.computeIfAbsent(row.id(), _ -> new ArrayList<>()).add(new Replica(node.id(), row))));
         }
-        List<Map.Entry<Long, List<Copy>>> found = volumes.entrySet().stream().filter(volume -> state.test.test(volume.getValue())
+        List<Map.Entry<Long, List<Replica>>> found = volumes.entrySet().stream().filter(volume -> state.test.test(volume.getValue())
                 && volume.getValue().getFirst().row.collection().contains(bucket)
-                && volume.getValue().stream().anyMatch(copy -> copy.server.contains(server))).toList();
-        List<Map.Entry<Long, List<Copy>>> shown = found.stream().filter(volume -> volume.getKey() > after).limit(ROWS).toList();
-        boolean mayRepair = visit.session().may(Right.REPAIR);
-        return visit.show("Volumes", "volume.list", Html.of("""
+                && volume.getValue().stream().anyMatch(replica -> replica.server.contains(server))).toList();
+        List<Map.Entry<Long, List<Replica>>> shown = found.stream().filter(volume -> volume.getKey() > after).limit(ROWS).toList();
+        boolean mayRepair = context.session().may(Permission.REPAIR);
+        return context.show("Volumes", "volume.list", Html.of("""
                 {}
                 <p class="quiet">{}</p>
                 {}{}{}
@@ -116,7 +116,7 @@ public final class VolumesPage {
                 .map(node -> Html.of("<option value=\"{}\">", node.id()))));
     }
 
-    private Response coded(Visit visit, String bucket, String server, long after) {
+    private Response showErasureCoded(PageContext context, String bucket, String server, long after) {
         Map<Long, List<Shards>> volumes = new TreeMap<>();
         for (NodeView node : cluster.view().topology().nodes().toList()) {
             node.disks().forEach(disk -> disk.ecVolumes().forEach(row ->
@@ -132,7 +132,7 @@ public final class VolumesPage {
                 all.stream().flatMap(each -> each.row.shards().stream()).distinct().count(),
                 Html.join(all.stream().map(each -> Html.of("<span class=\"copy\">{} <span class=\"quiet\">{}</span></span>", each.server,
                         each.row.shards().stream().map(String::valueOf).collect(Collectors.joining(" "))))))).toList();
-        return visit.show("Volumes", "volume.list", Html.of("""
+        return context.show("Volumes", "volume.list", Html.of("""
                 {}
                 <p class="quiet">{}</p>
                 {}{}
@@ -141,27 +141,27 @@ public final class VolumesPage {
                 shown.size() < ROWS ? Html.NONE : more(State.CODED, bucket, server, shown.getLast().getFirst().row.id())));
     }
 
-    private static Html row(long id, List<Copy> copies, boolean mayRepair) {
-        VolumeRow first = copies.getFirst().row;
-        int missing = first.copies() - copies.size();
-        Html places = Html.join(copies.stream().map(copy -> Html.of("<span class=\"copy\">{}{}</span>", copy.server,
-                copy.row.readOnly() ? Html.of(" {}", Table.state("fair", "read-only")) : Html.NONE)));
+    private static Html row(long id, List<Replica> replicas, boolean mayRepair) {
+        VolumeRow first = replicas.getFirst().row;
+        int missing = first.requiredReplicas() - replicas.size();
+        Html locations = Html.join(replicas.stream().map(replica -> Html.of("<span class=\"copy\">{}{}</span>", replica.server,
+                replica.row.readOnly() ? Html.of(" {}", Table.state("fair", "read-only")) : Html.NONE)));
         return Html.of("""
                 <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}%<td>{}{}<td>{}
                 """, id, first.collection().isEmpty() ? "–" : first.collection(), Amounts.size(first.size()),
-                        Math.round(100 * garbage(copies)), places,
+                        Math.round(100 * garbage(replicas)), locations,
                 missing > 0 ? Html.of(" {}", Table.state("bad", missing + " missing")) : Html.NONE,
                 Html.of("<details class=\"menu\"><summary>Actions</summary>{}{}{}{}{}</details>", JobPages.button("vacuum",
                         "Vacuum", "volume", id + ""),
                         JobPages.button("scrub", "Scrub", "volume", id + ""),
-                        JobPages.button("readonly", "Mark read-only", "volume", id + "", "server", copies.getFirst().server),
-                        JobPages.button("writable", "Mark writable", "volume", id + "", "server", copies.getFirst().server),
+                        JobPages.button("readonly", "Mark read-only", "volume", id + "", "server", replicas.getFirst().server),
+                        JobPages.button("writable", "Mark writable", "volume", id + "", "server", replicas.getFirst().server),
                         Html.of("""
                                 <form method="post" action="run" class="line tight"><input type="hidden" name="volume" value="{}">
                                 <input type="hidden" name="server" value="{}"><input name="target" list="servers" required
                                 placeholder="Target server" aria-label="Move volume {} from {} to" spellcheck="false">
-                                <button name="action" value="move">Move</button></form>""", id, copies.getFirst().server, id,
-                                copies.getFirst().server))
+                                <button name="action" value="move">Move</button></form>""", id, replicas.getFirst().server, id,
+                                replicas.getFirst().server))
                                 .when(mayRepair));
     }
 }

@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
 public final class EventLog {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
     private static final EntryPath DIRECTORY = Event.DIRECTORY;
-    private static final Duration KEPT = Duration.ofDays(90);
-    private static final int AT_ONCE = 1000;
+    private static final Duration RETENTION = Duration.ofDays(90);
+    private static final int PURGE_BATCH_SIZE = 1000;
 
-    private static final Duration BETWEEN_CLEANINGS = Duration.ofHours(1);
+    private static final Duration PURGE_INTERVAL = Duration.ofHours(1);
 
     private final FileTree files;
-    private final AtomicReference<Instant> cleaned = new AtomicReference<>(Instant.EPOCH);
+    private final AtomicReference<Instant> lastPurge = new AtomicReference<>(Instant.EPOCH);
 
     /** An event and its entry name, which serves as the pagination cursor. */
     public record Named(String name, Event event) {}
@@ -49,9 +49,9 @@ public final class EventLog {
                 if (changes.find(path).isEmpty()) changes.put(path, file);
                 return path;
             });
-            Instant last = requireNonNull(cleaned.get());
-            boolean isDue = event.time().isAfter(last.plus(BETWEEN_CLEANINGS));
-            if (isDue && cleaned.compareAndSet(last, event.time())) forgetOld(event.time());
+            Instant last = requireNonNull(lastPurge.get());
+            boolean isDue = event.time().isAfter(last.plus(PURGE_INTERVAL));
+            if (isDue && lastPurge.compareAndSet(last, event.time())) purgeExpired(event.time());
         } catch (IOException failed) {
             LOG.warn("failed to store the event in the filer; it is recorded only in this log: {}", failed.getMessage());
         }
@@ -63,13 +63,13 @@ public final class EventLog {
      * @param after name of the last event already seen; empty to start from the newest
      * @param filter text that the events must contain
      */
-    public List<Named> list(String after, String wanted, int most) throws IOException {
+    public List<Named> list(String after, String filter, int limit) throws IOException {
         if (files.find(DIRECTORY).isEmpty()) return List.of();
         List<Named> found = new ArrayList<>();
         files.list(DIRECTORY, NameRange.after(after), entry -> {
             read(entry).filter(event -> (event.who() + " " + event.what()).toLowerCase(java.util.Locale.ROOT)
-                    .contains(wanted.toLowerCase(java.util.Locale.ROOT))).ifPresent(event -> found.add(new Named(entry.getName(), event)));
-            return found.size() < most;
+                    .contains(filter.toLowerCase(java.util.Locale.ROOT))).ifPresent(event -> found.add(new Named(entry.getName(), event)));
+            return found.size() < limit;
         });
         return found;
     }
@@ -77,18 +77,18 @@ public final class EventLog {
     private static Optional<Event> read(Entry entry) {
         try {
             return Optional.of(EventText.parse(entry.getContent().toStringUtf8()));
-        } catch (IllegalArgumentException damaged) {
+        } catch (IllegalArgumentException corrupt) {
             return Optional.empty();
         }
     }
 
     /** Deletes up to 1,000 events older than 90 days. */
-    private void forgetOld(Instant now) throws IOException {
+    private void purgeExpired(Instant now) throws IOException {
         if (files.find(DIRECTORY).isEmpty()) return;
         List<EntryPath> old = new ArrayList<>();
-        files.list(DIRECTORY, NameRange.after(Event.nameAt(now.minus(KEPT))), entry -> {
+        files.list(DIRECTORY, NameRange.after(Event.nameAt(now.minus(RETENTION))), entry -> {
             old.add(DIRECTORY.child(entry.getName()));
-            return old.size() < AT_ONCE;
+            return old.size() < PURGE_BATCH_SIZE;
         });
         for (EntryPath path : old) {
             files.change(List.of(path), changes -> {

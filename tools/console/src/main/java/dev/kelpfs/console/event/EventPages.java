@@ -6,10 +6,10 @@ import dev.kelpfs.console.event.EventLog.Named;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLayout;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.event.Event;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.List;
 /** The events page: cluster events and the audit trail of user changes. */
 public final class EventPages {
     private static final int ROWS = 200;
-    private static final int MOST_LINES = 100_000;
+    private static final int MAX_EXPORT_LINES = 100_000;
 
     private final EventLog log;
 
@@ -28,22 +28,22 @@ public final class EventPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("events", "Events", Right.READ, this::list), Page.of("events.jsonl", "", Right.READ, this::lines));
+        return List.of(Page.of("events", "Events", Permission.READ, this::list), Page.of("events.jsonl", "", Permission.READ, this::lines));
     }
 
-    private Response list(Visit visit) throws IOException {
-        String wanted = visit.parameter("with");
-        List<Named> events = log.list(visit.parameter("after"), wanted, ROWS);
+    private Response list(PageContext context) throws IOException {
+        String filter = context.parameter("with");
+        List<Named> events = log.list(context.parameter("after"), filter, ROWS);
         Html table = Table.of("Events", List.of("Time", "Event", "User"), events.stream().map(each -> row(each.event())).toList(),
-                wanted.isEmpty() ? "No events yet." : "No matching events.");
+                filter.isEmpty() ? "No events yet." : "No matching events.");
         Html more = events.size() < ROWS ? Html.NONE
-                : Table.more("events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(wanted, UTF_8), "Older events");
-        return visit.show("Events", "", Html.of("""
+                : Table.more("events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(filter, UTF_8), "Older events");
+        return context.show("Events", "", Html.of("""
                 <form method="get" action="events" class="line"><input type="search" name="with" value="{}"
                 placeholder="Search events" aria-label="Search events">
                 <button>Search</button><a class="button" href="events.jsonl" download>Export as JSONL</a></form>
                 <div class="fits">{}</div>{}
-                """, wanted, table, more));
+                """, filter, table, more));
     }
 
     private static Html row(Event event) {
@@ -54,15 +54,15 @@ public final class EventPages {
                         event.who(), event.from()));
     }
 
-    private Response lines(Visit visit) {
-        return PageLayout.guarded(Response.of(200)).header("Content-Type", "application/jsonl").header("Cache-Control", "no-store")
+    private Response lines(PageContext context) {
+        return PageLayout.withSecurityHeaders(Response.of(200)).header("Content-Type", "application/jsonl").header("Cache-Control", "no-store")
                 .stream(sink -> {
             String after = "";
-            for (int sent = 0; sent < MOST_LINES; sent += ROWS) {
-                List<Named> some = log.list(after, "", ROWS);
-                for (Named each : some) sink.write(java.nio.ByteBuffer.wrap((each.event().json() + "\n").getBytes(UTF_8)));
-                if (some.size() < ROWS) return;
-                after = some.getLast().name();
+            for (int sent = 0; sent < MAX_EXPORT_LINES; sent += ROWS) {
+                List<Named> batch = log.list(after, "", ROWS);
+                for (Named each : batch) sink.write(java.nio.ByteBuffer.wrap((each.event().json() + "\n").getBytes(UTF_8)));
+                if (batch.size() < ROWS) return;
+                after = batch.getLast().name();
             }
         });
     }

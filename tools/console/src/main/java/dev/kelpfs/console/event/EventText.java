@@ -24,8 +24,8 @@ final class EventText {
             return new Event(Instant.parse(event.path("time").asString("")), event.path("who").asString(""), event.path("from")
                     .asString(""),
                     event.path("what").asString(""), event.path("result").asString(""));
-        } catch (JacksonException | DateTimeException damaged) {
-            throw new IllegalArgumentException("invalid event: " + damaged.getMessage(), damaged);
+        } catch (JacksonException | DateTimeException invalid) {
+            throw new IllegalArgumentException("invalid event: " + invalid.getMessage(), invalid);
         }
     }
 }

@@ -19,7 +19,7 @@ public final class Chart {
     private Chart() {}
 
     /** One series in a chart. */
-    public record Line(Figure figure, String name) {}
+    public record Line(ChartMetric metric, String name) {}
 
     /**
      * Renders a chart.
@@ -39,7 +39,7 @@ public final class Chart {
                 <div class="plot" role="img" aria-label="{}" data-times="{}" data-names="{}" data-step="{}"{}></div>
                 <details><summary>View as table</summary><div class="wide" tabindex="0" role="region" aria-label="{} table"><table>
                 <thead><tr><th scope="col">Time{}</thead><tbody>{}</tbody></table></div></details></figure>
-                """, title, sentence(span, rows, lines),
+                """, title, summary(span, rows, lines),
                 rows.stream().map(row -> Long.toString(row.epochSecond())).collect(Collectors.joining(",")),
                 lines.stream().map(Line::name).collect(Collectors.joining(",")), span.stepSeconds, values(rows, lines), title,
                 Html.join(lines.stream().map(line -> Html.of("<th scope=\"col\" class=\"number\">{}", line.name))), table(rows, lines));
@@ -50,7 +50,7 @@ public final class Chart {
         List<HistoryRow> rows = new ArrayList<>();
         for (HistoryRow row : measured) {
             if (!rows.isEmpty() && row.epochSecond() - rows.getLast().epochSecond() > 3L * span.stepSeconds) {
-                double[] unknown = new double[Figure.values().length];
+                double[] unknown = new double[ChartMetric.values().length];
                 Arrays.fill(unknown, Double.NaN);
                 rows.add(new HistoryRow(rows.getLast().epochSecond() + span.stepSeconds, unknown));
             }
@@ -62,8 +62,8 @@ public final class Chart {
     private static Html values(List<HistoryRow> rows, List<Line> lines) {
         StringBuilder attributes = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
-            Figure figure = lines.get(i).figure;
-            attributes.append(" data-line").append(i).append("=\"").append(rows.stream().map(row -> number(row.get(figure)))
+            ChartMetric metric = lines.get(i).metric;
+            attributes.append(" data-line").append(i).append("=\"").append(rows.stream().map(row -> number(row.get(metric)))
                     .collect(Collectors.joining(","))).append('"');
         }
         return new Html(attributes.toString());
@@ -74,14 +74,14 @@ public final class Chart {
         return Double.isNaN(value) ? "" : value == 0 ? "0" : String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.0f", value);
     }
 
-    private static String sentence(Span span, List<HistoryRow> rows, List<Line> lines) {
+    private static String summary(Span span, List<HistoryRow> rows, List<Line> lines) {
         List<String> parts = new ArrayList<>();
         for (Line line : lines) {
-            double[] known = rows.stream().mapToDouble(row -> row.get(line.figure)).filter(value -> !Double.isNaN(value)).toArray();
+            double[] known = rows.stream().mapToDouble(row -> row.get(line.metric)).filter(value -> !Double.isNaN(value)).toArray();
             if (known.length == 0) continue;
-            double least = Arrays.stream(known).min().orElse(0);
-            double most = Arrays.stream(known).max().orElse(0);
-            parts.add(number(least) + " to " + number(most) + " " + line.figure.unit() + ", currently " + number(known[known.length - 1]));
+            double min = Arrays.stream(known).min().orElse(0);
+            double max = Arrays.stream(known).max().orElse(0);
+            parts.add(number(min) + " to " + number(max) + " " + line.metric.unit() + ", currently " + number(known[known.length - 1]));
         }
         return "Over the last " + span.text() + ": " + (parts.isEmpty() ? "no data" : String.join("; ", parts));
     }
@@ -92,7 +92,7 @@ public final class Chart {
         for (int i = rows.size() - 1; i >= 0; i -= step) {
             HistoryRow row = rows.get(i);
             shown.add(Html.of("<tr><th scope=\"row\">{}{}", Amounts.time(Instant.ofEpochSecond(row.epochSecond())),
-                    Html.join(lines.stream().map(line -> Html.of("<td class=\"number\">{}", number(row.get(line.figure)))))));
+                    Html.join(lines.stream().map(line -> Html.of("<td class=\"number\">{}", number(row.get(line.metric)))))));
         }
         return Html.join(shown);
     }

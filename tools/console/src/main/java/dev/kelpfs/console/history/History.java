@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
  */
 public final class History {
     private static final int MAGIC = 0x4b4c5048;
-    private static final int FIGURES = Figure.values().length;
+    private static final int METRIC_COUNT = ChartMetric.values().length;
 
     private final Map<Span, Deque<HistoryRow>> rows = new EnumMap<>(Span.class);
     /** Running sums and counts of the steps still in progress. */
@@ -30,25 +30,25 @@ public final class History {
 
     private static final class Step {
         private final long start;
-        private final double[] sums = new double[FIGURES];
-        private final int[] counts = new int[FIGURES];
+        private final double[] sums = new double[METRIC_COUNT];
+        private final int[] counts = new int[METRIC_COUNT];
 
         private Step(long start) {
             this.start = start;
         }
 
         private void add(double[] values) {
-            for (int i = 0; i < FIGURES; i++) {
+            for (int i = 0; i < METRIC_COUNT; i++) {
                 if (Double.isNaN(values[i])) continue;
-                sums[i] = i == Figure.SLOW_MILLIS.ordinal() ? Math.max(sums[i], values[i]) : sums[i] + values[i];
+                sums[i] = i == ChartMetric.P99_MILLIS.ordinal() ? Math.max(sums[i], values[i]) : sums[i] + values[i];
                 counts[i]++;
             }
         }
 
         private HistoryRow row() {
-            double[] values = new double[FIGURES];
-            for (int i = 0; i < FIGURES; i++) {
-                values[i] = counts[i] == 0 ? Double.NaN : i == Figure.SLOW_MILLIS.ordinal() ? sums[i] : sums[i] / counts[i];
+            double[] values = new double[METRIC_COUNT];
+            for (int i = 0; i < METRIC_COUNT; i++) {
+                values[i] = counts[i] == 0 ? Double.NaN : i == ChartMetric.P99_MILLIS.ordinal() ? sums[i] : sums[i] / counts[i];
             }
             return new HistoryRow(start, values);
         }
@@ -100,8 +100,8 @@ public final class History {
             all.put(span, rows(span));
             count += all.get(span).size();
         }
-        ByteBuffer out = ByteBuffer.allocate(12 + 4 * all.size() + count * (8 + 8 * FIGURES));
-        out.putInt(MAGIC).putInt(FIGURES);
+        ByteBuffer out = ByteBuffer.allocate(12 + 4 * all.size() + count * (8 + 8 * METRIC_COUNT));
+        out.putInt(MAGIC).putInt(METRIC_COUNT);
         for (List<HistoryRow> some : all.values()) {
             out.putInt(some.size());
             for (HistoryRow row : some) {
@@ -120,17 +120,17 @@ public final class History {
     public synchronized void read(byte[] bytes) {
         if (bytes.length < 12) throw new IllegalArgumentException("history file is truncated");
         ByteBuffer in = ByteBuffer.wrap(bytes, 0, bytes.length - 4);
-        int figures = in.getInt() == MAGIC ? in.getInt() : 0;
-        if (figures <= 0 || figures > FIGURES) throw new IllegalArgumentException("unsupported history file format");
+        int metricCount = in.getInt() == MAGIC ? in.getInt() : 0;
+        if (metricCount <= 0 || metricCount > METRIC_COUNT) throw new IllegalArgumentException("unsupported history file format");
         if (checksum(bytes, bytes.length - 4) != ByteBuffer.wrap(bytes).getInt(bytes.length - 4)) {
             throw new IllegalArgumentException("history file checksum mismatch");
         }
         for (Span span : Span.values()) {
             for (int left = in.getInt(); left > 0; left--) {
                 long second = in.getLong();
-                double[] values = new double[FIGURES];
+                double[] values = new double[METRIC_COUNT];
                 Arrays.fill(values, Double.NaN);
-                for (int i = 0; i < figures; i++) values[i] = in.getDouble();
+                for (int i = 0; i < metricCount; i++) values[i] = in.getDouble();
                 append(span, new HistoryRow(second, values));
             }
         }

@@ -10,10 +10,10 @@ import java.util.Arrays;
  */
 public record HistoryRow(long epochSecond, double[] values) {
     public HistoryRow {
-        values = Arrays.copyOf(values, Figure.values().length);
+        values = Arrays.copyOf(values, ChartMetric.values().length);
     }
 
-    public double get(Figure figure) {
-        return values[figure.ordinal()];
+    public double get(ChartMetric metric) {
+        return values[metric.ordinal()];
     }
 }

@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 public final class Measurements implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Measurements.class);
     private static final Duration STEP = Duration.ofSeconds(10);
-    private static final int STEPS_TO_FILE = 30;
-    private static final int MOST_BYTES = 16 << 20;
+    private static final int STEPS_PER_SAVE = 30;
+    private static final int MAX_FILE_BYTES = 16 << 20;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final History history = new History();
     private final ServerEnvironment environment;
     private final Optional<Path> file;
-    private final RequestFigures figures = new RequestFigures();
+    private final RequestStats requestStats = new RequestStats();
     private final Supplier<List<RequestTotals>> requests;
     private final Consumer<double[]> cluster;
     private final PeriodicTask task;
@@ -60,10 +60,10 @@ public final class Measurements implements AutoCloseable {
      */
     public static Measurements start(
             ServerEnvironment environment, Optional<Path> file, Supplier<List<RequestTotals>> requests, Consumer<double[]> cluster) {
-        Measurements made = new Measurements(environment, file, requests, cluster);
-        file.ifPresent(made::read);
-        made.task.startAtOnce();
-        return made;
+        Measurements created = new Measurements(environment, file, requests, cluster);
+        file.ifPresent(created::read);
+        created.task.startImmediately();
+        return created;
     }
 
     public History history() {
@@ -71,28 +71,28 @@ public final class Measurements implements AutoCloseable {
     }
 
     private void measure() {
-        double[] row = new double[Figure.values().length];
+        double[] row = new double[ChartMetric.values().length];
         Arrays.fill(row, Double.NaN);
         List<RequestTotals> totals = requests.get();
         double seconds = environment.ticker().since(measuredNanos).toNanos() / NANOS_PER_SECOND;
         measuredNanos = environment.ticker().nanos();
-        figures.measure(totals, seconds, row);
+        requestStats.measure(totals, seconds, row);
         // The first totals only serve as the baseline.
         if (step++ == 0) return;
         cluster.accept(row);
         history.add(environment.clock().instant().getEpochSecond(), row);
-        if (step % STEPS_TO_FILE == 0) file.ifPresent(this::write);
+        if (step % STEPS_PER_SAVE == 0) file.ifPresent(this::write);
     }
 
     private void read(Path path) {
         Disk disk = environment.disk();
         if (!disk.exists(path)) return;
         try (DiskFile stored = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(stored.size(), MOST_BYTES));
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(stored.size(), MAX_FILE_BYTES));
             while (bytes.hasRemaining() && stored.read(bytes, bytes.position()) > 0) { }
             history.read(bytes.array());
-        } catch (IOException | IllegalArgumentException damaged) {
-            LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, damaged.getMessage());
+        } catch (IOException | IllegalArgumentException corrupt) {
+            LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, corrupt.getMessage());
         }
     }
 
@@ -102,8 +102,8 @@ public final class Measurements implements AutoCloseable {
         try {
             disk.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
             disk.delete(next);
-            try (DiskFile made = disk.open(next, Disk.Open.CREATE_NEW)) {
-                made.write(ByteBuffer.wrap(history.bytes()), 0);
+            try (DiskFile created = disk.open(next, Disk.Open.CREATE_NEW)) {
+                created.write(ByteBuffer.wrap(history.bytes()), 0);
             }
             disk.rename(next, path);
         } catch (IOException failed) {

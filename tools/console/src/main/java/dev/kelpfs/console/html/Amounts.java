@@ -43,8 +43,8 @@ public final class Amounts {
     }
 
     /** Formats a count with its noun, e.g. {@code 1 volume} or {@code 3 volumes}. */
-    public static String count(long number, String one) {
-        return grouped(number) + " " + one + (number == 1 ? "" : "s");
+    public static String count(long number, String singular) {
+        return grouped(number) + " " + singular + (number == 1 ? "" : "s");
     }
 
     /** Formats a time in UTC; the page's script converts it to the browser's time zone. */

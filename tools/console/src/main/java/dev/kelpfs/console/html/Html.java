@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** An HTML fragment. Text is always escaped on insertion, so user and object names cannot inject markup. */
 public record Html(String text) {
     public static final Html NONE = new Html("");
-    private static final String PLACE = "{}";
+    private static final String PLACEHOLDER = "{}";
 
     /**
      * Fills in a template.
@@ -20,12 +20,12 @@ public record Html(String text) {
         StringBuilder out = new StringBuilder(template.length() + 16 * values.length);
         int from = 0;
         for (Object value : values) {
-            int at = template.indexOf(PLACE, from);
+            int at = template.indexOf(PLACEHOLDER, from);
             if (at < 0) throw new IllegalArgumentException("more values than placeholders in: " + template);
-            out.append(template, from, at).append(value instanceof Html made ? made.text : HtmlPage.escaped(String.valueOf(value)));
-            from = at + PLACE.length();
+            out.append(template, from, at).append(value instanceof Html html ? html.text : HtmlPage.escaped(String.valueOf(value)));
+            from = at + PLACEHOLDER.length();
         }
-        if (template.indexOf(PLACE, from) >= 0) throw new IllegalArgumentException("more placeholders than values in: " + template);
+        if (template.indexOf(PLACEHOLDER, from) >= 0) throw new IllegalArgumentException("more placeholders than values in: " + template);
         return new Html(out.append(template, from, template.length()).toString());
     }
 

@@ -5,8 +5,8 @@ import java.util.List;
 
 /** Renders the tables of all pages. Tables wider than the window scroll horizontally. */
 public final class Table {
-    private static final String NUMBERS = "#";
-    private static final String UNSEEN = "-";
+    private static final String NUMERIC = "#";
+    private static final String HIDDEN = "-";
 
     private Table() {}
 
@@ -23,8 +23,8 @@ public final class Table {
         if (rows.isEmpty()) return Html.of("<p class=\"empty\">{}</p>", empty);
         List<Html> titles = new ArrayList<>();
         for (String column : columns) {
-            if (column.startsWith(NUMBERS)) titles.add(Html.of("<th scope=\"col\" class=\"number\">{}", column.substring(1)));
-            else if (column.startsWith(UNSEEN)) titles.add(Html.of("<td><span class=\"unseen\">{}</span>", column.substring(1)));
+            if (column.startsWith(NUMERIC)) titles.add(Html.of("<th scope=\"col\" class=\"number\">{}", column.substring(1)));
+            else if (column.startsWith(HIDDEN)) titles.add(Html.of("<td><span class=\"unseen\">{}</span>", column.substring(1)));
             else titles.add(Html.of("<th scope=\"col\">{}", column));
         }
         return Html.of("""

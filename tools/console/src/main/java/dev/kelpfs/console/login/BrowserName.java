@@ -8,7 +8,7 @@ public final class BrowserName {
     /** Order matters, because most user agents also mention their predecessors. */
     private static final Map<String, String> BROWSERS = new LinkedHashMap<>();
     private static final Map<String, String> SYSTEMS = new LinkedHashMap<>();
-    private static final int MOST_CHARACTERS = 40;
+    private static final int MAX_LENGTH = 40;
 
     static {
         BROWSERS.put("Edg", "Edge");
@@ -38,7 +38,7 @@ public final class BrowserName {
     public static String of(String agent) {
         String system = find(SYSTEMS, agent);
         String browser = find(BROWSERS, agent);
-        if (browser.isEmpty()) return agent.substring(0, Math.min(MOST_CHARACTERS, agent.length()));
+        if (browser.isEmpty()) return agent.substring(0, Math.min(MAX_LENGTH, agent.length()));
         return browser + (system.isEmpty() ? "" : " on " + system);
     }
 

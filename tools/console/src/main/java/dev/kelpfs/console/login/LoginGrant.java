@@ -14,13 +14,13 @@ import java.time.Instant;
  * @param validUntil when the login must be renewed with the identity provider; far in the future for other logins
  * @param renewal refresh token for the provider; empty if the login cannot be renewed
  */
-public record LoginGrant(KeyHolder holder, String token, String subject, String user, String way, Instant validUntil, String renewal) {
+public record LoginGrant(KeyHolder holder, String token, String subject, String user, String loginMethod, Instant validUntil, String renewal) {
     /** Login method of the administrator login configured by flags. */
     static final String PASSWORD = "password";
 
-    private static LoginGrant ofUser(KeyHolder holder, String way) {
+    private static LoginGrant ofUser(KeyHolder holder, String loginMethod) {
         String user = holder.identity().name();
-        return new LoginGrant(holder, "", "user " + user, user, way, Instant.MAX, "");
+        return new LoginGrant(holder, "", "user " + user, user, loginMethod, Instant.MAX, "");
     }
 
     /** Creates a grant for a login with an access key and secret key. */

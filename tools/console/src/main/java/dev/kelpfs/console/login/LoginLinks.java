@@ -15,9 +15,9 @@ public final class LoginLinks {
     /** How long a link stays valid. */
     public static final Duration VALIDITY = Duration.ofMinutes(10);
     private static final int TOKEN_BYTES = 16;
-    private static final int MOST = 100;
+    private static final int MAX_LINKS = 100;
 
-    private record Link(String accessKeyId, Instant end) {}
+    private record Link(String accessKeyId, Instant expires) {}
 
     private final Map<String, Link> links = new ConcurrentHashMap<>();
     private final InstantSource clock;
@@ -31,7 +31,7 @@ public final class LoginLinks {
     /** Creates a link and returns its token. */
     public String add(String accessKeyId) {
         Iterator<Link> all = links.values().iterator();
-        while (all.hasNext()) if (clock.instant().isAfter(all.next().end) || links.size() >= MOST) all.remove();
+        while (all.hasNext()) if (clock.instant().isAfter(all.next().expires) || links.size() >= MAX_LINKS) all.remove();
         byte[] token = new byte[TOKEN_BYTES];
         random.nextBytes(token);
         String text = HexFormat.of().formatHex(token);
@@ -44,7 +44,7 @@ public final class LoginLinks {
      *
      * @return the access key id; empty if the token was already used or has expired
      */
-    public Optional<String> take(String token) {
-        return Optional.ofNullable(links.remove(token)).filter(link -> !clock.instant().isAfter(link.end)).map(Link::accessKeyId);
+    public Optional<String> redeem(String token) {
+        return Optional.ofNullable(links.remove(token)).filter(link -> !clock.instant().isAfter(link.expires)).map(Link::accessKeyId);
     }
 }

@@ -14,5 +14,5 @@ public interface LoginRenewal {
      * @return a grant with refreshed permissions; empty if the provider or the role denies access
      * @throws IOException if the provider is unreachable
      */
-    Optional<LoginGrant> renew(String way, String renewal, Request request) throws IOException;
+    Optional<LoginGrant> renew(String loginMethod, String renewal, Request request) throws IOException;
 }

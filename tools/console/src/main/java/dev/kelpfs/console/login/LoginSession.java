@@ -17,11 +17,11 @@ import java.util.Optional;
  * @param identity the user's current identity
  * @param keyExpiry when the key expires; empty for a user's long-term key
  */
-public record LoginSession(ConsoleSession stored, AccessKey key, Identity identity, Optional<Instant> keyEnds) {
+public record LoginSession(ConsoleSession stored, AccessKey key, Identity identity, Optional<Instant> keyExpiry) {
     private static final String CLUSTER = "arn:aws:kelp:::cluster";
 
     /** Cluster-level permissions. Buckets and users are governed by S3 and IAM policies instead. */
-    public enum Right {
+    public enum Permission {
         /** View servers, volumes and events. */
         READ("kelp:Read"),
         /** Repair and move volumes. */
@@ -31,7 +31,7 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
 
         private final String action;
 
-        Right(String action) {
+        Permission(String action) {
             this.action = action;
         }
 
@@ -52,7 +52,7 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
     }
 
     /** Returns whether the user logged in through an identity provider. */
-    public boolean isOfProvider() {
+    public boolean isFederated() {
         return !token().isEmpty();
     }
 
@@ -68,17 +68,17 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
      * @param action an action such as {@code iam:CreateUser}
      */
     public boolean mayAnywhere(String action) {
-        return identity.isAdministrator() || identity.policies().all().stream().anyMatch(policy -> policy.allowsSomewhere(action));
+        return identity.isAdministrator() || identity.policies().all().stream().anyMatch(policy -> policy.allowsOnAnyResource(action));
     }
 
     /**
      * Returns whether the user has a permission. Administrators have all permissions; other users need a policy that
      * grants it.
      */
-    public boolean may(Right right) {
+    public boolean may(Permission permission) {
         // A separate account's policies apply only to its own resources.
         if (identity.account().isSeparate()) return false;
-        PolicyRequest request = new PolicyRequest(List.of(identity.principal().arn()), right.action, CLUSTER, name -> List.of());
+        PolicyRequest request = new PolicyRequest(List.of(identity.principal().arn()), permission.action, CLUSTER, name -> List.of());
         Decision decision = identity.decide(request);
         return decision == Decision.ALLOW || (decision == Decision.NONE && identity.isAdministrator());
     }

@@ -31,16 +31,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class LoginSessions {
     /** Maximum sessions per user. A new session evicts the least recently used one. */
-    private static final int MOST_OF_USER = 20;
+    private static final int MAX_SESSIONS_PER_USER = 20;
     private static final Logger LOG = LoggerFactory.getLogger(LoginSessions.class);
-    private static final Duration BETWEEN_NOTES = Duration.ofMinutes(1);
+    private static final Duration TOUCH_INTERVAL = Duration.ofMinutes(1);
     private static final int LOCKS = 64;
 
     private final SessionFiles files;
     private final StoredIdentities identities;
     private final InstantSource clock;
     private final RandomGenerator random;
-    private final Setting setting;
+    private final Settings settings;
     /** Refresh tokens are single-use, so requests in the same session must not renew concurrently. */
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
@@ -50,22 +50,22 @@ public final class LoginSessions {
      * @param port the console's port; part of the cookie name, because cookies are shared across all ports of a host
      * @param password password of the login configured by flags; changing it invalidates those sessions. Empty for none
      */
-    public record Setting(int port, String password, LoginRenewal renewal) {
+    public record Settings(int port, String password, LoginRenewal renewal) {
         private String cookie() {
             return "kelp-console-" + port;
         }
     }
 
-    public LoginSessions(FileTree files, StoredIdentities identities, InstantSource clock, RandomGenerator random, Setting setting) {
+    public LoginSessions(FileTree files, StoredIdentities identities, InstantSource clock, RandomGenerator random, Settings settings) {
         this.files = new SessionFiles(files, clock);
         this.identities = identities;
         this.clock = clock;
         this.random = random;
-        this.setting = setting;
+        this.settings = settings;
     }
 
     /** A new session and the header value that sets its cookie. */
-    public record Begun(LoginSession session, String cookie) {}
+    public record NewSession(LoginSession session, String cookie) {}
 
     /** Returns the holder of an access key, if the key is enabled. */
     public Optional<KeyHolder> holder(String accessKeyId) {
@@ -85,23 +85,23 @@ public final class LoginSessions {
      *
      * @param isSecure whether the browser connected over HTTPS; over HTTP it would discard a {@code Secure} cookie
      */
-    public Begun begin(LoginGrant grant, Origin origin, boolean isSecure) {
-        SessionCookie cookie = SessionCookie.make(grant.subject(), random);
+    public NewSession begin(LoginGrant grant, Origin origin, boolean isSecure) {
+        SessionCookie cookie = SessionCookie.create(grant.subject(), random);
         Instant now = clock.instant();
-        Instant longest = now.plus(ConsoleSession.LONGEST);
-        Instant valid = earlier(grant.validUntil(), longest);
-        ConsoleSession stored = new ConsoleSession(cookie.id(), grant.user(), grant.way(), now, now,
-                grant.renewal().isEmpty() ? valid : longest, origin, credentials(cookie, grant, valid));
+        Instant maxExpiry = now.plus(ConsoleSession.MAX_LIFETIME);
+        Instant valid = earlier(grant.validUntil(), maxExpiry);
+        ConsoleSession stored = new ConsoleSession(cookie.id(), grant.user(), grant.loginMethod(), now, now,
+                grant.renewal().isEmpty() ? valid : maxExpiry, origin, credentials(cookie, grant, valid));
         files.add(stored);
-        endOldest(SessionCookie.ofUser(stored.id()));
+        evictOldest(SessionCookie.userPrefix(stored.id()));
         // Without a Path the cookie is scoped to the page's directory, which also works behind a proxy prefix.
-        String header = setting.cookie() + "=" + cookie.value() + "; HttpOnly; SameSite=Lax" + (isSecure ? "; Secure" : "");
-        return new Begun(session(stored, grant.holder()), header);
+        String header = settings.cookie() + "=" + cookie.value() + "; HttpOnly; SameSite=Lax" + (isSecure ? "; Secure" : "");
+        return new NewSession(session(stored, grant.holder()), header);
     }
 
     private Credentials credentials(SessionCookie cookie, LoginGrant grant, Instant validUntil) {
         AccessKey key = grant.holder().key();
-        return new Credentials(key.id(), grant.token(), cookie.proof(secret(key, grant.way())), cookie.seal(grant.renewal(), random),
+        return new Credentials(key.id(), grant.token(), cookie.proof(secret(key, grant.loginMethod())), cookie.seal(grant.renewal(), random),
                 validUntil);
     }
 
@@ -109,8 +109,8 @@ public final class LoginSessions {
         return one.isBefore(other) ? one : other;
     }
 
-    private String secret(AccessKey key, String way) {
-        return key.secret() + (way.equals(LoginGrant.PASSWORD) ? "\n" + setting.password : "");
+    private String secret(AccessKey key, String loginMethod) {
+        return key.secret() + (loginMethod.equals(LoginGrant.PASSWORD) ? "\n" + settings.password : "");
     }
 
     private LoginSession session(ConsoleSession stored, KeyHolder holder) {
@@ -118,14 +118,14 @@ public final class LoginSessions {
                 identities.session(stored.credentials().token()).map(session -> Instant.ofEpochSecond(session.getExpires())));
     }
 
-    private void endOldest(String ofUser) {
+    private void evictOldest(String ofUser) {
         try {
             List<ConsoleSession> all = files.list(ofUser);
             all.sort(Comparator.comparing(ConsoleSession::used).reversed());
-            for (ConsoleSession old : all.stream().skip(MOST_OF_USER).toList()) files.delete(old.id());
-        } catch (IOException silent) {
+            for (ConsoleSession old : all.stream().skip(MAX_SESSIONS_PER_USER).toList()) files.delete(old.id());
+        } catch (IOException unreachable) {
             // The next login will evict them.
-            LOG.debug("failed to evict old sessions", silent);
+            LOG.debug("failed to evict old sessions", unreachable);
         }
     }
 
@@ -135,7 +135,7 @@ public final class LoginSessions {
      * @throws IOException if the session must be renewed and the identity provider is unreachable
      */
     public Optional<LoginSession> of(Request request) throws IOException {
-        for (String value : RequestCookies.of(request, setting.cookie())) {
+        for (String value : RequestCookies.of(request, settings.cookie())) {
             Optional<SessionCookie> cookie = SessionCookie.read(value);
             Optional<LoginSession> found = cookie.isEmpty() ? Optional.empty() : find(cookie.get(), request);
             if (found.isPresent()) return found;
@@ -147,15 +147,15 @@ public final class LoginSessions {
         Optional<ConsoleSession> stored = files.find(cookie.id());
         if (stored.isEmpty()) return Optional.empty();
         Instant now = clock.instant();
-        Optional<ConsoleSession> valid = stored.filter(session -> !session.isOver(now));
+        Optional<ConsoleSession> valid = stored.filter(session -> !session.isExpired(now));
         if (valid.isPresent() && isDue(valid.get(), now)) valid = renewed(cookie, request, now);
         Optional<LoginSession> found = valid.flatMap(session -> holder(session.credentials().accessKey(), session.credentials().token())
-                .filter(holder -> isEqual(cookie.proof(secret(holder.key(), session.way())), session.credentials().proof()))
+                .filter(holder -> isEqual(cookie.proof(secret(holder.key(), session.loginMethod())), session.credentials().proof()))
                 .map(holder -> session(session, holder)));
         if (found.isEmpty()) {
             // Otherwise the session would be revived when the key is re-enabled.
             endQuietly(cookie.id());
-        } else if (!now.isBefore(found.get().stored().used().plus(BETWEEN_NOTES))) {
+        } else if (!now.isBefore(found.get().stored().used().plus(TOUCH_INTERVAL))) {
             files.change(cookie.id(), session -> session.usedAt(now));
         }
         return found;
@@ -176,8 +176,8 @@ public final class LoginSessions {
             ConsoleSession old = latest.get();
             Optional<String> renewal = cookie.open(old.credentials().renewal());
             if (renewal.isEmpty()) return Optional.empty();
-            Optional<LoginGrant> grant = setting.renewal.renew(old.way(), renewal.get(), request)
-                    .filter(again -> cookie.isOf(again.subject()));
+            Optional<LoginGrant> grant = settings.renewal.renew(old.loginMethod(), renewal.get(), request)
+                    .filter(refreshed -> cookie.belongsTo(refreshed.subject()));
             // Another console may have renewed with the same refresh token.
             if (grant.isEmpty()) return files.find(cookie.id()).filter(session -> !isDue(session, now));
             Credentials next = credentials(cookie, grant.get(), grant.get().validUntil());
@@ -189,14 +189,14 @@ public final class LoginSessions {
     private void endQuietly(String id) {
         try {
             end(id);
-        } catch (IOException silent) {
-            LOG.debug("failed to delete an invalid session from the filer", silent);
+        } catch (IOException unreachable) {
+            LOG.debug("failed to delete an invalid session from the filer", unreachable);
         }
     }
 
     /** Returns the header value that clears the cookie. */
-    public String withoutCookie() {
-        return setting.cookie() + "=; HttpOnly; SameSite=Lax; Max-Age=0";
+    public String clearCookieHeader() {
+        return settings.cookie() + "=; HttpOnly; SameSite=Lax; Max-Age=0";
     }
 
     /**
@@ -209,8 +209,8 @@ public final class LoginSessions {
     }
 
     /** Ends the previous sessions of a browser that logs in again, since their cookies are about to be replaced. */
-    public void endThoseOf(Request request) {
-        for (String value : RequestCookies.of(request, setting.cookie())) {
+    public void endSessionsOf(Request request) {
+        for (String value : RequestCookies.of(request, settings.cookie())) {
             SessionCookie.read(value).ifPresent(cookie -> endQuietly(cookie.id()));
         }
     }
@@ -222,7 +222,7 @@ public final class LoginSessions {
 
     /** Returns all sessions of the same user. */
     public List<ConsoleSession> ofSameUser(LoginSession session) throws IOException {
-        return sorted(files.list(SessionCookie.ofUser(session.id())));
+        return sorted(files.list(SessionCookie.userPrefix(session.id())));
     }
 
     private static List<ConsoleSession> sorted(List<ConsoleSession> sessions) {

@@ -19,19 +19,19 @@ import javax.crypto.spec.SecretKeySpec;
  * subject, and 64 random hex digits. The filer stores only hashes of it. Immutable.
  */
 record SessionCookie(String value) {
-    private static final String FORM = "[0-9a-f]{16}-[0-9a-f]{64}";
+    private static final String FORMAT = "[0-9a-f]{16}-[0-9a-f]{64}";
     private static final int USER_DIGITS = 16;
     private static final int RANDOM_BYTES = 32;
     private static final int IV_BYTES = 12;
     private static final int TAG_BITS = 128;
 
-    static SessionCookie make(String subject, RandomGenerator random) {
+    static SessionCookie create(String subject, RandomGenerator random) {
         return new SessionCookie(user(subject) + HexFormat.of().formatHex(bytes(random, RANDOM_BYTES)));
     }
 
     /** Parses a cookie value; returns empty if it is malformed. */
     static Optional<SessionCookie> read(String value) {
-        return value.matches(FORM) ? Optional.of(new SessionCookie(value)) : Optional.empty();
+        return value.matches(FORMAT) ? Optional.of(new SessionCookie(value)) : Optional.empty();
     }
 
     private static byte[] bytes(RandomGenerator random, int count) {
@@ -44,13 +44,13 @@ record SessionCookie(String value) {
         return HexFormat.of().formatHex(sha256(subject)).substring(0, USER_DIGITS) + "-";
     }
 
-    boolean isOf(String subject) {
+    boolean belongsTo(String subject) {
         return value.startsWith(user(subject));
     }
 
     /** Returns the session id, which starts with {@link #userPrefix}. */
     String id() {
-        return ofUser(value) + HexFormat.of().formatHex(sha256(value));
+        return userPrefix(value) + HexFormat.of().formatHex(sha256(value));
     }
 
     /**
@@ -58,7 +58,7 @@ record SessionCookie(String value) {
      *
      * @param id the id of one of those sessions
      */
-    static String ofUser(String id) {
+    static String userPrefix(String id) {
         return id.substring(0, USER_DIGITS + 1);
     }
 
@@ -87,7 +87,7 @@ record SessionCookie(String value) {
             if (both.length < IV_BYTES) return Optional.empty();
             byte[] text = crypt(Cipher.DECRYPT_MODE, Arrays.copyOf(both, IV_BYTES), Arrays.copyOfRange(both, IV_BYTES, both.length));
             return Optional.of(new String(text, UTF_8));
-        } catch (IllegalArgumentException changed) {
+        } catch (IllegalArgumentException tampered) {
             return Optional.empty();
         }
     }
@@ -97,8 +97,8 @@ record SessionCookie(String value) {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(mode, new SecretKeySpec(hmac(value, "kelp-console-renewal"), "AES"), new GCMParameterSpec(TAG_BITS, iv));
             return cipher.doFinal(text);
-        } catch (GeneralSecurityException changed) {
-            throw new IllegalArgumentException("the data was not encrypted with this cookie", changed);
+        } catch (GeneralSecurityException tampered) {
+            throw new IllegalArgumentException("the data was not encrypted with this cookie", tampered);
         }
     }
 

@@ -34,21 +34,21 @@ import org.slf4j.LoggerFactory;
 final class SessionFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SessionFiles.class);
     /** How long a page request waits for the filer. The filer client itself retries for much longer. */
-    private static final Duration LONGEST = Duration.ofSeconds(5);
-    private static final int MOST_KNOWN = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_CACHED = 10_000;
 
     private final FileTree files;
     private final InstantSource clock;
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
-    private final AtomicBoolean isSilent = new AtomicBoolean();
-    private final AtomicBoolean isProbed = new AtomicBoolean();
+    private final Map<String, CachedSession> cache = new ConcurrentHashMap<>();
+    private final AtomicBoolean isUnreachable = new AtomicBoolean();
+    private final AtomicBoolean isProbing = new AtomicBoolean();
 
     /**
      * A cached session.
      *
      * @param isStored false if the filer was unreachable when the session started
      */
-    private record Known(ConsoleSession session, boolean isStored) {}
+    private record CachedSession(ConsoleSession session, boolean isStored) {}
 
     SessionFiles(FileTree files, InstantSource clock) {
         this.files = files;
@@ -56,19 +56,19 @@ final class SessionFiles {
     }
 
     /** Calls the filer; fails fast while the filer is unreachable. */
-    private <T> T ask(Callable<T> question) throws IOException {
-        if (isSilent.get()) {
+    private <T> T call(Callable<T> operation) throws IOException {
+        if (isUnreachable.get()) {
             probe();
             throw new IOException("the filer is unreachable");
         }
-        FutureTask<T> task = new FutureTask<>(question);
+        FutureTask<T> task = new FutureTask<>(operation);
         Thread.ofVirtual().name("kelp-console-session").start(task);
         try {
-            return task.get(LONGEST.toMillis(), TimeUnit.MILLISECONDS);
+            return task.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException failed) {
-            isSilent.set(true);
+            isUnreachable.set(true);
             probe();
-            throw new IOException(failed instanceof TimeoutException ? "the filer did not respond within " + LONGEST.toSeconds() + " s"
+            throw new IOException(failed instanceof TimeoutException ? "the filer did not respond within " + TIMEOUT.toSeconds() + " s"
                     : String.valueOf(requireNonNull(failed.getCause()).getMessage()), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -78,15 +78,15 @@ final class SessionFiles {
 
     /** Checks in the background whether the filer is reachable again. */
     private void probe() {
-        if (!isProbed.compareAndSet(false, true)) return;
+        if (!isProbing.compareAndSet(false, true)) return;
         Thread.ofVirtual().name("kelp-console-filer").start(() -> {
             try {
                 files.find(ConsoleSession.DIRECTORY);
-                isSilent.set(false);
-            } catch (IOException silent) {
-                LOG.debug("the filer is still unreachable", silent);
+                isUnreachable.set(false);
+            } catch (IOException unreachable) {
+                LOG.debug("the filer is still unreachable", unreachable);
             } finally {
-                isProbed.set(false);
+                isProbing.set(false);
             }
         });
     }
@@ -96,25 +96,25 @@ final class SessionFiles {
     }
 
     Optional<ConsoleSession> find(String id) {
-        Optional<Known> before = Optional.ofNullable(known.get(id));
+        Optional<CachedSession> before = Optional.ofNullable(cache.get(id));
         try {
-            Optional<ConsoleSession> found = ask(() -> files.find(path(id))).flatMap(ConsoleSession::read);
+            Optional<ConsoleSession> found = call(() -> files.find(path(id))).flatMap(ConsoleSession::read);
             if (found.isEmpty() && before.filter(session -> !session.isStored).isPresent()) {
                 put(before.get().session);
-                return before.map(Known::session);
+                return before.map(CachedSession::session);
             }
             if (found.isPresent()) remember(found.get(), true);
-            else known.remove(id);
+            else cache.remove(id);
             return found;
-        } catch (IOException silent) {
-            LOG.debug("session lookup in the filer failed; falling back to this console's cached sessions", silent);
-            return before.map(Known::session);
+        } catch (IOException unreachable) {
+            LOG.debug("session lookup in the filer failed; falling back to this console's cached sessions", unreachable);
+            return before.map(CachedSession::session);
         }
     }
 
     private void remember(ConsoleSession session, boolean isStored) {
-        if (known.size() >= MOST_KNOWN) known.clear();
-        known.put(session.id(), new Known(session, isStored));
+        if (cache.size() >= MAX_CACHED) cache.clear();
+        cache.put(session.id(), new CachedSession(session, isStored));
     }
 
     /** Adds a session. If the filer is unreachable, the session is cached locally and stored later. */
@@ -122,14 +122,14 @@ final class SessionFiles {
         remember(session, false);
         try {
             put(session);
-        } catch (IOException silent) {
+        } catch (IOException unreachable) {
             LOG.warn("the session of {} is valid only on this console because the filer is unreachable: {}", session.user(),
-                    silent.getMessage());
+                    unreachable.getMessage());
         }
     }
 
     private void put(ConsoleSession session) throws IOException {
-        ask(() -> files.change(List.of(path(session.id())), changes -> {
+        call(() -> files.change(List.of(path(session.id())), changes -> {
             changes.put(path(session.id()), session.file());
             return true;
         }));
@@ -142,15 +142,15 @@ final class SessionFiles {
      * @param change applied to the latest stored state, which other consoles may have modified
      */
     void change(String id, UnaryOperator<ConsoleSession> change) {
-        known.computeIfPresent(id, (same, before) -> new Known(change.apply(before.session), before.isStored));
+        cache.computeIfPresent(id, (same, before) -> new CachedSession(change.apply(before.session), before.isStored));
         try {
-            ask(() -> files.change(List.of(path(id)), changes -> {
+            call(() -> files.change(List.of(path(id)), changes -> {
                 Optional<ConsoleSession> now = changes.find(path(id)).flatMap(ConsoleSession::read);
                 if (now.isPresent()) changes.put(path(id), change.apply(now.get()).file());
                 return now;
             }));
-        } catch (IOException silent) {
-            LOG.debug("failed to store a session update in the filer: {}", silent.getMessage());
+        } catch (IOException unreachable) {
+            LOG.debug("failed to store a session update in the filer: {}", unreachable.getMessage());
         }
     }
 
@@ -160,8 +160,8 @@ final class SessionFiles {
      * @throws IOException if the filer is unreachable, in which case other consoles still accept the session
      */
     void delete(String id) throws IOException {
-        known.remove(id);
-        ask(() -> files.change(List.of(path(id)), changes -> {
+        cache.remove(id);
+        call(() -> files.change(List.of(path(id)), changes -> {
             changes.delete(path(id));
             return true;
         }));
@@ -174,11 +174,11 @@ final class SessionFiles {
      */
     List<ConsoleSession> list(String prefix) throws IOException {
         Instant now = clock.instant();
-        return ask(() -> {
+        return call(() -> {
             List<ConsoleSession> found = new ArrayList<>();
             if (files.find(ConsoleSession.DIRECTORY).isEmpty()) return found;
             files.list(ConsoleSession.DIRECTORY, NameRange.startingWith(prefix), file -> {
-                ConsoleSession.read(file).filter(session -> !session.isOver(now)).ifPresent(found::add);
+                ConsoleSession.read(file).filter(session -> !session.isExpired(now)).ifPresent(found::add);
                 return true;
             });
             return found;

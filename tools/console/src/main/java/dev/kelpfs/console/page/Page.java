@@ -21,16 +21,16 @@ public record Page(String path, String title, Predicate<LoginSession> allowed, H
          *
          * @throws IOException if a server is unreachable or rejects the request; the message is shown to the user
          */
-        Response to(Visit visit) throws IOException;
+        Response handle(PageContext context) throws IOException;
     }
 
     /** Creates a page available to all users. */
-    public static Page of(String path, String title, Handler answer) {
-        return new Page(path, title, session -> true, answer);
+    public static Page of(String path, String title, Handler handler) {
+        return new Page(path, title, session -> true, handler);
     }
 
     /** Creates a page that requires a permission. */
-    public static Page of(String path, String title, LoginSession.Right right, Handler answer) {
-        return new Page(path, title, session -> session.may(right), answer);
+    public static Page of(String path, String title, LoginSession.Permission permission, Handler handler) {
+        return new Page(path, title, session -> session.may(permission), handler);
     }
 }

@@ -92,12 +92,12 @@ public final class PageLayout {
     }
 
     private static Response response(int status, Html html) {
-        return guarded(Response.of(status).header("Content-Type", "text/html; charset=utf-8").header("Cache-Control", "no-store")
+        return withSecurityHeaders(Response.of(status).header("Content-Type", "text/html; charset=utf-8").header("Cache-Control", "no-store")
                 .header("Content-Security-Policy", POLICY)).body(html.text());
     }
 
     /** Adds the security headers required on every console response. */
-    public static Response guarded(Response response) {
+    public static Response withSecurityHeaders(Response response) {
         return response.header("X-Content-Type-Options", "nosniff").header("Referrer-Policy", "same-origin");
     }
 }

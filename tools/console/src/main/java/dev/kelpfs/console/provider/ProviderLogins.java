@@ -2,7 +2,7 @@ package dev.kelpfs.console.provider;
 
 import dev.kelpfs.console.login.LoginGrant;
 import dev.kelpfs.console.login.LoginRenewal;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.user.Iam;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.Identity;
@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 public final class ProviderLogins implements LoginRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderLogins.class);
     private static final String ACTION = "AssumeRoleWithWebIdentity";
-    private static final int MOST_SECONDS = 43_200;
-    private static final Call.Signer NOBODY = new Call.Signer(
+    private static final int MAX_SESSION_SECONDS = 43_200;
+    private static final Call.Signer ANONYMOUS = new Call.Signer(
             Identity.of("anonymous", new Identity.Account("anonymous", "anonymous"), List.of()), "", "", true);
 
     private final List<ProviderLogin> all;
@@ -86,17 +86,17 @@ public final class ProviderLogins implements LoginRenewal {
     }
 
     @Override
-    public Optional<LoginGrant> renew(String way, String renewal, Request request) throws IOException {
-        Optional<ProviderLogin> provider = all.stream().filter(each -> each.title().equals(way)).findFirst();
+    public Optional<LoginGrant> renew(String loginMethod, String renewal, Request request) throws IOException {
+        Optional<ProviderLogin> provider = all.stream().filter(each -> each.title().equals(loginMethod)).findFirst();
         if (provider.isEmpty() || renewal.isEmpty()) return Optional.empty();
         try {
             return Optional.of(grant(provider.get(), flow.renew(provider.get().client(), renewal), request));
-        } catch (TokenException refused) {
-            if (refused.problem() == TokenProblem.NO_KEYS) throw new IOException(refused.getMessage(), refused);
-            LOG.info("ending session because {} rejected its renewal: {}", way, refused.getMessage());
+        } catch (TokenException rejected) {
+            if (rejected.problem() == TokenProblem.NO_KEYS) throw new IOException(rejected.getMessage(), rejected);
+            LOG.info("ending session because {} rejected its renewal: {}", loginMethod, rejected.getMessage());
             return Optional.empty();
-        } catch (IamException refused) {
-            LOG.info("ending {} session: {}", way, refused.getMessage());
+        } catch (IamException rejected) {
+            LOG.info("ending {} session: {}", loginMethod, rejected.getMessage());
             return Optional.empty();
         }
     }
@@ -109,23 +109,23 @@ public final class ProviderLogins implements LoginRenewal {
         Optional<Role> role = identities.get().roleOf(provider.role());
         if (!provider.role().isEmpty()) form.put("RoleArn", provider.role());
         // Request the maximum duration, because presigned URLs expire with the session.
-        int seconds = Math.min(MOST_SECONDS, role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MOST_SECONDS : 0));
+        int seconds = Math.min(MAX_SESSION_SECONDS, role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MAX_SESSION_SECONDS : 0));
         if (seconds > 0) form.put("DurationSeconds", Integer.toString(seconds));
         Instant now = clock.instant();
-        Iam.Part session = Iam.parse(iam.respond(new Call(Service.STS, ACTION, new CallParameters(form), NOBODY,
-                key -> Visit.conditionKey(key, Visit.address(request), now)), "console"));
+        Iam.Part session = Iam.parse(iam.respond(new Call(Service.STS, ACTION, new CallParameters(form), ANONYMOUS,
+                key -> PageContext.conditionKey(key, PageContext.address(request), now)), "console"));
         String token = session.text("SessionToken");
-        Instant ends = Instant.parse(session.text("Expiration"));
+        Instant expires = Instant.parse(session.text("Expiration"));
         return new LoginGrant(identities.holderOf(session.text("AccessKeyId"), token), token,
                 "provider " + provider.client().issuer() + "\n" + login.claims().subject(),
                 name.orElse(login.claims().subject()) + " (" + provider.title() + ")", provider.title(),
-                login.expires().isBefore(ends) ? login.expires() : ends, login.renewal());
+                login.expires().isBefore(expires) ? login.expires() : expires, login.refreshToken());
     }
 
     /** Returns the user's display name. Unverified email addresses are ignored, since anyone could claim them. */
     private static Optional<String> name(Claims claims) {
-        boolean isChecked = claims.texts("email_verified").equals(List.of("true"));
-        return Stream.of(isChecked ? claims.texts("email") : List.<String>of(), claims.texts("preferred_username"))
+        boolean isVerified = claims.texts("email_verified").equals(List.of("true"));
+        return Stream.of(isVerified ? claims.texts("email") : List.<String>of(), claims.texts("preferred_username"))
                 .flatMap(List::stream).filter(text -> !text.isBlank()).findFirst();
     }
 }

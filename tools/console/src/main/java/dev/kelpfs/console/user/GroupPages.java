@@ -4,7 +4,7 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -16,9 +16,9 @@ final class GroupPages {
     private static final String NAME = "GroupName";
 
     private final Iam iam;
-    private final HeldPolicyPages policies;
+    private final AttachedPolicyPages policies;
 
-    GroupPages(Iam iam, HeldPolicyPages policies) {
+    GroupPages(Iam iam, AttachedPolicyPages policies) {
         this.iam = iam;
         this.policies = policies;
     }
@@ -32,12 +32,12 @@ final class GroupPages {
         return PageLinks.to("group", "name", group);
     }
 
-    private Response list(Visit visit) throws IOException {
-        Part page = iam.ask(visit, "ListGroups", "Marker", visit.parameter("after"));
+    private Response list(PageContext context) throws IOException {
+        Part page = iam.call(context, "ListGroups", "Marker", context.parameter("after"));
         List<Html> rows = page.members("Groups").stream().map(group -> group.text(NAME))
                 .map(name -> Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a>", link(name), name)).toList();
         String next = page.text("Marker");
-        return visit.show("Groups", "s3.group.list", Html.of("""
+        return context.show("Groups", "s3.group.list", Html.of("""
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 <form method="post" action="group-create" class="line"><input name="name" required maxlength="128"
                 pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Group name" aria-label="Group name" spellcheck="false">
@@ -47,9 +47,9 @@ final class GroupPages {
                 Table.more(PageLinks.to("groups", "after", next), "Next page").when(!next.isEmpty())));
     }
 
-    private Response show(Visit visit) throws IOException {
-        String name = visit.requiredParameter("name");
-        Part group = iam.ask(visit, "GetGroup", NAME, name, "Marker", visit.parameter("after"));
+    private Response show(PageContext context) throws IOException {
+        String name = context.requiredParameter("name");
+        Part group = iam.call(context, "GetGroup", NAME, name, "Marker", context.parameter("after"));
         List<Html> rows = new ArrayList<>();
         for (Part user : group.members("Users")) {
             String member = user.text("UserName");
@@ -59,7 +59,7 @@ final class GroupPages {
                     """, UserPages.link(member), member, name, member));
         }
         String next = group.text("Marker");
-        return visit.show(name, Visit.command("s3.group.show -name=", name), Html.of("""
+        return context.show(name, PageContext.command("s3.group.show -name=", name), Html.of("""
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="groups">Groups</a></ol></nav>
                 <section><h2>Members</h2>{}{}
                 <form method="post" action="group-join" class="line"><input type="hidden" name="group" value="{}">
@@ -71,48 +71,48 @@ final class GroupPages {
                 <button class="danger">Delete {}</button></form></details>
                 """, Table.of("Members", List.of("User", "-Actions"), rows, "No members."),
                 Table.more(PageLinks.to("group", "name", name, "after", next), "Next page").when(!next.isEmpty()), name,
-                policies.of(visit, new PolicyHolder(PolicyHolder.GROUP, name)), name, name));
+                policies.of(context, new PolicyHolder(PolicyHolder.GROUP, name)), name, name));
     }
 
-    private Response create(Visit visit) throws IOException {
-        String name = visit.required("name");
-        visit.changes("group " + name + " created");
-        iam.ask(visit, "CreateGroup", NAME, name);
-        return visit.done("Group " + name + " created. You can now attach policies and add users.", link(name));
+    private Response create(PageContext context) throws IOException {
+        String name = context.required("name");
+        context.audit("group " + name + " created");
+        iam.call(context, "CreateGroup", NAME, name);
+        return context.done("Group " + name + " created. You can now attach policies and add users.", link(name));
     }
 
-    private Response join(Visit visit) throws IOException {
-        String group = visit.required("group");
-        String user = visit.required("user");
-        visit.changes("user " + user + " added to group " + group);
-        iam.ask(visit, "AddUserToGroup", NAME, group, "UserName", user);
-        return visit.done("User " + user + " added to group " + group + ".", link(group));
+    private Response join(PageContext context) throws IOException {
+        String group = context.required("group");
+        String user = context.required("user");
+        context.audit("user " + user + " added to group " + group);
+        iam.call(context, "AddUserToGroup", NAME, group, "UserName", user);
+        return context.done("User " + user + " added to group " + group + ".", link(group));
     }
 
-    private Response leave(Visit visit) throws IOException {
-        String group = visit.required("group");
-        String user = visit.required("user");
-        visit.changes("user " + user + " removed from group " + group);
-        iam.ask(visit, "RemoveUserFromGroup", NAME, group, "UserName", user);
-        return visit.done("User " + user + " removed from group " + group + ".", link(group));
+    private Response leave(PageContext context) throws IOException {
+        String group = context.required("group");
+        String user = context.required("user");
+        context.audit("user " + user + " removed from group " + group);
+        iam.call(context, "RemoveUserFromGroup", NAME, group, "UserName", user);
+        return context.done("User " + user + " removed from group " + group + ".", link(group));
     }
 
     /** Removes members and policies first, because IAM deletes only empty groups. */
-    private Response delete(Visit visit) throws IOException {
-        String name = visit.required("name");
-        visit.changes("group " + name + " deleted");
+    private Response delete(PageContext context) throws IOException {
+        String name = context.required("name");
+        context.audit("group " + name + " deleted");
         while (true) {
-            List<Part> members = iam.ask(visit, "GetGroup", NAME, name).members("Users");
+            List<Part> members = iam.call(context, "GetGroup", NAME, name).members("Users");
             if (members.isEmpty()) break;
-            for (Part user : members) iam.ask(visit, "RemoveUserFromGroup", NAME, name, "UserName", user.text("UserName"));
+            for (Part user : members) iam.call(context, "RemoveUserFromGroup", NAME, name, "UserName", user.text("UserName"));
         }
-        for (Part policy : iam.ask(visit, "ListAttachedGroupPolicies", NAME, name, "MaxItems", "1000").members("AttachedPolicies")) {
-            iam.ask(visit, "DetachGroupPolicy", NAME, name, "PolicyArn", policy.text("PolicyArn"));
+        for (Part policy : iam.call(context, "ListAttachedGroupPolicies", NAME, name, "MaxItems", "1000").members("AttachedPolicies")) {
+            iam.call(context, "DetachGroupPolicy", NAME, name, "PolicyArn", policy.text("PolicyArn"));
         }
-        for (Part policy : iam.ask(visit, "ListGroupPolicies", NAME, name, "MaxItems", "1000").members("PolicyNames")) {
-            iam.ask(visit, "DeleteGroupPolicy", NAME, name, "PolicyName", policy.element().getTextContent());
+        for (Part policy : iam.call(context, "ListGroupPolicies", NAME, name, "MaxItems", "1000").members("PolicyNames")) {
+            iam.call(context, "DeleteGroupPolicy", NAME, name, "PolicyName", policy.element().getTextContent());
         }
-        iam.ask(visit, "DeleteGroup", NAME, name);
-        return visit.done("Group " + name + " deleted.", "groups");
+        iam.call(context, "DeleteGroup", NAME, name);
+        return context.done("Group " + name + " deleted.", "groups");
     }
 }

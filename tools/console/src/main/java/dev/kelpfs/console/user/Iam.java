@@ -2,7 +2,7 @@ package dev.kelpfs.console.user;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.identity.action.Call;
 import dev.kelpfs.identity.action.IamApi;
@@ -55,14 +55,14 @@ public final class Iam {
      * @param parameters alternating names and values
      * @throws HttpException if the call is rejected; carries the reason
      */
-    Part ask(Visit visit, String action, String... parameters) throws IOException {
+    Part call(PageContext context, String action, String... parameters) throws IOException {
         Map<String, String> form = new HashMap<>();
         for (int i = 0; i < parameters.length; i += 2) if (!parameters[i + 1].isEmpty()) form.put(parameters[i], parameters[i + 1]);
-        Call.Signer signer = new Call.Signer(visit.session().identity(), visit.session().key().id(), visit.session().token(), false);
+        Call.Signer signer = new Call.Signer(context.session().identity(), context.session().key().id(), context.session().token(), false);
         try {
-            return parse(api.respond(new Call(Service.IAM, action, new CallParameters(form), signer, visit::conditionKey), "console"));
-        } catch (IamException refused) {
-            throw new HttpException(refused.status(), String.valueOf(refused.getMessage()));
+            return parse(api.respond(new Call(Service.IAM, action, new CallParameters(form), signer, context::conditionKey), "console"));
+        } catch (IamException rejected) {
+            throw new HttpException(rejected.status(), String.valueOf(rejected.getMessage()));
         }
     }
 
@@ -77,8 +77,8 @@ public final class Iam {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             return new Part(factory.newDocumentBuilder().parse(new ByteArrayInputStream(document.getBytes(UTF_8))).getDocumentElement());
-        } catch (ParserConfigurationException | SAXException broken) {
-            throw new IllegalStateException("the IAM response is not valid XML", broken);
+        } catch (ParserConfigurationException | SAXException malformed) {
+            throw new IllegalStateException("the IAM response is not valid XML", malformed);
         }
     }
 }

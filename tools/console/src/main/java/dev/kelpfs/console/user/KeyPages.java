@@ -4,7 +4,7 @@ import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -25,15 +25,15 @@ final class KeyPages {
         return List.of(Page.of("key-create", "", this::create), Page.of("key-change", "", this::change));
     }
 
-    Html of(Visit visit, String user) throws IOException {
-        boolean mayChange = visit.session().mayAnywhere("iam:UpdateAccessKey");
+    Html of(PageContext context, String user) throws IOException {
+        boolean mayChange = context.session().mayAnywhere("iam:UpdateAccessKey");
         List<Html> rows = new ArrayList<>();
-        for (Part key : iam.ask(visit, "ListAccessKeys", "UserName", user).members("AccessKeyMetadata")) {
+        for (Part key : iam.call(context, "ListAccessKeys", "UserName", user).members("AccessKeyMetadata")) {
             String id = key.text("AccessKeyId");
             boolean isActive = key.text("Status").equals("Active");
             rows.add(Html.of("""
                     <tr><th scope="row"><code>{}</code><td>{}<td>{}<td>{}
-                    """, id, Table.state(isActive ? "good" : "fair", isActive ? "Active" : "Inactive"), lastUse(visit, id), Html.of("""
+                    """, id, Table.state(isActive ? "good" : "fair", isActive ? "Active" : "Inactive"), lastUse(context, id), Html.of("""
                     <form method="post" action="key-change" class="line tight">
                     <input type="hidden" name="user" value="{}"><input type="hidden" name="key" value="{}">
                     <button name="to" value="{}">{}</button><button name="to" value="Deleted" class="danger"
@@ -46,26 +46,26 @@ final class KeyPages {
                 """, Table.of("Access keys", List.of("Access key ID", "Status", "Last used", "-Actions"), rows, "No access keys. " + user + " cannot log in without one."), Html.of("""
                 <form method="post" action="key-create"><input type="hidden" name="user" value="{}">
                 <button class="main">Create access key</button>
-                </form>""", user).when(visit.session().mayAnywhere("iam:CreateAccessKey")));
+                </form>""", user).when(context.session().mayAnywhere("iam:CreateAccessKey")));
     }
 
-    private Html lastUse(Visit visit, String key) throws IOException {
+    private Html lastUse(PageContext context, String key) throws IOException {
         try {
-            String time = iam.ask(visit, "GetAccessKeyLastUsed", "AccessKeyId", key).text("LastUsedDate");
+            String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", key).text("LastUsedDate");
             return time.isEmpty() ? Html.of("<span class=\"quiet\">Never</span>") : Amounts.time(Instant.parse(time));
-        } catch (HttpException refused) {
+        } catch (HttpException rejected) {
             return Html.of("–");
         }
     }
 
     /** Creates a key and shows its secret, which cannot be retrieved later. */
-    private Response create(Visit visit) throws IOException {
-        String user = visit.required("user");
-        visit.changes("access key created for user " + user);
-        Part key = iam.ask(visit, "CreateAccessKey", "UserName", user);
+    private Response create(PageContext context) throws IOException {
+        String user = context.required("user");
+        context.audit("access key created for user " + user);
+        Part key = iam.call(context, "CreateAccessKey", "UserName", user);
         String id = key.text("AccessKeyId");
         String secret = key.text("SecretAccessKey");
-        return visit.show("Access key created for " + user, "", Html.of("""
+        return context.show("Access key created for " + user, "", Html.of("""
                 <p><strong>Save the secret key now. You cannot view it again later.</strong></p>
                 <dl class="facts"><dt>Access key<dd><code>{}</code><dt>Secret key<dd><code>{}</code></dl>
                 <h2>Environment variables</h2><pre tabindex="0" aria-label="Environment variables">export AWS_ACCESS_KEY_ID={}
@@ -80,15 +80,15 @@ final class KeyPages {
                 """, id, secret, id, secret, id, secret, UserPages.link(user)));
     }
 
-    private Response change(Visit visit) throws IOException {
-        String user = visit.required("user");
-        String key = visit.required("key");
-        String to = visit.required("to");
-        if (key.equals(visit.session().key().id())) throw new HttpException(400,
+    private Response change(PageContext context) throws IOException {
+        String user = context.required("user");
+        String key = context.required("key");
+        String to = context.required("to");
+        if (key.equals(context.session().key().id())) throw new HttpException(400,
                 "you cannot modify the access key that you are logged in with;" + " log in with a different key first");
-        visit.changes("access key " + key + " of user " + user + ": " + to);
-        if (to.equals("Deleted")) iam.ask(visit, "DeleteAccessKey", "UserName", user, "AccessKeyId", key);
-        else iam.ask(visit, "UpdateAccessKey", "UserName", user, "AccessKeyId", key, "Status", to);
-        return visit.done(to.equals("Active") ? "Access key activated." : "Access key revoked.", UserPages.link(user));
+        context.audit("access key " + key + " of user " + user + ": " + to);
+        if (to.equals("Deleted")) iam.call(context, "DeleteAccessKey", "UserName", user, "AccessKeyId", key);
+        else iam.call(context, "UpdateAccessKey", "UserName", user, "AccessKeyId", key, "Status", to);
+        return context.done(to.equals("Active") ? "Access key activated." : "Access key revoked.", UserPages.link(user));
     }
 }

@@ -1,7 +1,7 @@
 package dev.kelpfs.console.user;
 
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import java.io.IOException;
 
@@ -19,8 +19,8 @@ record PolicyHolder(String kind, String name) {
     }
 
     /** Returns the holder that the submitted form refers to. */
-    static PolicyHolder ofForm(Visit visit) throws IOException {
-        return new PolicyHolder(visit.required("kind"), visit.required("holder"));
+    static PolicyHolder ofForm(PageContext context) throws IOException {
+        return new PolicyHolder(context.required("kind"), context.required("holder"));
     }
 
     /** Returns the IAM parameter that carries the holder's name. */

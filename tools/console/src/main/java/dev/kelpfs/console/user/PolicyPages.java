@@ -5,7 +5,7 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -59,8 +59,8 @@ final class PolicyPages {
         return PageLinks.to("policy", "arn", arn);
     }
 
-    private Response list(Visit visit) throws IOException {
-        Part page = iam.ask(visit, "ListPolicies", "Marker", visit.parameter("after"));
+    private Response list(PageContext context) throws IOException {
+        Part page = iam.call(context, "ListPolicies", "Marker", context.parameter("after"));
         List<Html> rows = new ArrayList<>();
         for (Part policy : page.members("Policies")) {
             String arn = policy.text("Arn");
@@ -69,7 +69,7 @@ final class PolicyPages {
                             : Amounts.time(Instant.parse(policy.text("UpdateDate")))));
         }
         String next = page.text("Marker");
-        return visit.show("Policies", "s3.policy -list", Html.of("""
+        return context.show("Policies", "s3.policy -list", Html.of("""
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 {}{}
                 <section><h2>Create policy</h2><form method="post" action="policy-create" class="stack">{}{}
@@ -82,11 +82,11 @@ final class PolicyPages {
         return arn.startsWith(BuiltInPolicies.PREFIX);
     }
 
-    private Response show(Visit visit) throws IOException {
-        String arn = visit.requiredParameter("arn");
-        Part policy = iam.ask(visit, "GetPolicy", "PolicyArn", arn);
-        String document = document(visit, arn, policy.text("DefaultVersionId"));
-        Part entities = iam.ask(visit, "ListEntitiesForPolicy", "PolicyArn", arn);
+    private Response show(PageContext context) throws IOException {
+        String arn = context.requiredParameter("arn");
+        Part policy = iam.call(context, "GetPolicy", "PolicyArn", arn);
+        String document = document(context, arn, policy.text("DefaultVersionId"));
+        Part entities = iam.call(context, "ListEntitiesForPolicy", "PolicyArn", arn);
         List<Html> holders = new ArrayList<>();
         for (Part user : entities.members("PolicyUsers")) holders.add(holder(new PolicyHolder(PolicyHolder.USER, user.text("UserName"))));
         for (Part group : entities.members("PolicyGroups")) {
@@ -99,7 +99,7 @@ final class PolicyPages {
                 <input type="hidden" name="arn" value="{}"><p>Detach the policy from all users and groups first.</p>
                 <button class="danger">Delete</button></form></details>
                 """, arn, editor(document), arn);
-        return visit.show(policy.text("PolicyName"), Visit.command("s3.policy -get -name=", policy.text("PolicyName")), Html.of("""
+        return context.show(policy.text("PolicyName"), PageContext.command("s3.policy -get -name=", policy.text("PolicyName")), Html.of("""
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="policies">Policies</a></ol></nav>
                 <dl class="facts"><dt>ARN<dd><code>{}</code><dt>Attached to<dd>{}</dl>
                 {}
@@ -111,53 +111,53 @@ final class PolicyPages {
         return Html.of("<a href=\"{}\">{}</a>", holder.link(), holder);
     }
 
-    private String document(Visit visit, String arn, String version) throws IOException {
-        return Iam.document(iam.ask(visit, "GetPolicyVersion", "PolicyArn", arn, "VersionId", version).text("Document"));
+    private String document(PageContext context, String arn, String version) throws IOException {
+        return Iam.document(iam.call(context, "GetPolicyVersion", "PolicyArn", arn, "VersionId", version).text("Document"));
     }
 
-    private Response create(Visit visit) throws IOException {
-        String name = visit.required("policy");
-        String document = visit.required("document");
-        visit.changes("policy " + name + " created: " + document);
-        String arn = iam.ask(visit, "CreatePolicy", "PolicyName", name, "PolicyDocument", document).text("Arn");
-        return visit.done("Policy created. Attach it from a user or group page.", link(arn));
+    private Response create(PageContext context) throws IOException {
+        String name = context.required("policy");
+        String document = context.required("document");
+        context.audit("policy " + name + " created: " + document);
+        String arn = iam.call(context, "CreatePolicy", "PolicyName", name, "PolicyDocument", document).text("Arn");
+        return context.done("Policy created. Attach it from a user or group page.", link(arn));
     }
 
-    private Response store(Visit visit) throws IOException {
-        String arn = visit.required("arn");
-        String document = visit.required("document");
-        visit.changes("policy " + arn + " updated: " + document);
+    private Response store(PageContext context) throws IOException {
+        String arn = context.required("arn");
+        String document = context.required("document");
+        context.audit("policy " + arn + " updated: " + document);
         try {
-            addVersion(visit, arn, document);
-        } catch (HttpException refused) {
+            addVersion(context, arn, document);
+        } catch (HttpException rejected) {
             // IAM keeps a limited number of versions. Delete the oldest only once the new document has passed
             // validation.
-            if (refused.status() != CONFLICT) throw refused;
-            deleteOldestVersion(visit, arn);
-            addVersion(visit, arn, document);
+            if (rejected.status() != CONFLICT) throw rejected;
+            deleteOldestVersion(context, arn);
+            addVersion(context, arn, document);
         }
-        return visit.done("Policy updated for all attached users and groups.", link(arn));
+        return context.done("Policy updated for all attached users and groups.", link(arn));
     }
 
-    private void addVersion(Visit visit, String arn, String document) throws IOException {
-        iam.ask(visit, "CreatePolicyVersion", "PolicyArn", arn, "PolicyDocument", document, "SetAsDefault", "true");
+    private void addVersion(PageContext context, String arn, String document) throws IOException {
+        iam.call(context, "CreatePolicyVersion", "PolicyArn", arn, "PolicyDocument", document, "SetAsDefault", "true");
     }
 
-    private void deleteOldestVersion(Visit visit, String arn) throws IOException {
-        Part oldest = iam.ask(visit, "ListPolicyVersions", "PolicyArn", arn).members("Versions").stream()
+    private void deleteOldestVersion(PageContext context, String arn) throws IOException {
+        Part oldest = iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions").stream()
                 .filter(version -> version.text("IsDefaultVersion").equals("false"))
                 .min(Comparator.comparingInt(version -> Integer.parseInt(version.text("VersionId").substring(1)))).orElseThrow();
-        iam.ask(visit, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", oldest.text("VersionId"));
+        iam.call(context, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", oldest.text("VersionId"));
     }
 
-    private Response delete(Visit visit) throws IOException {
-        String arn = visit.required("arn");
-        visit.changes("policy " + arn + " deleted");
-        for (Part version : iam.ask(visit, "ListPolicyVersions", "PolicyArn", arn).members("Versions")) {
+    private Response delete(PageContext context) throws IOException {
+        String arn = context.required("arn");
+        context.audit("policy " + arn + " deleted");
+        for (Part version : iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions")) {
             if (version.text("IsDefaultVersion").equals("true")) continue;
-            iam.ask(visit, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", version.text("VersionId"));
+            iam.call(context, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", version.text("VersionId"));
         }
-        iam.ask(visit, "DeletePolicy", "PolicyArn", arn);
-        return visit.done("Policy deleted.", "policies");
+        iam.call(context, "DeletePolicy", "PolicyArn", arn);
+        return context.done("Policy deleted.", "policies");
     }
 }

@@ -6,7 +6,7 @@ import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -24,14 +24,14 @@ import java.util.Optional;
 /** Pages for listing, creating and deleting users. */
 public final class UserPages {
     @SuppressWarnings("InlineFormatString") // A policy document is easier to read as a named constant.
-    private static final String OF_CLUSTER = """
+    private static final String CLUSTER_POLICY = """
             {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":[%s],"Resource":"*"}]}""";
     private static final Map<String, String> ROLES = roles();
 
     private final Iam iam;
     private final KeyPages keys;
-    private final RightsPage rights;
-    private final HeldPolicyPages policies;
+    private final PolicySimulatorPage simulator;
+    private final AttachedPolicyPages policies;
     private final GroupPages groups;
 
     /**
@@ -39,11 +39,11 @@ public final class UserPages {
      *
      * @param api the IAM API, which enforces each user's permissions
      */
-    public UserPages(IamApi api, RightsPage.BucketPolicies ofBuckets) {
+    public UserPages(IamApi api, PolicySimulatorPage.BucketPolicies bucketPolicies) {
         this.iam = new Iam(api);
         this.keys = new KeyPages(iam);
-        this.rights = new RightsPage(iam, ofBuckets);
-        this.policies = new HeldPolicyPages(iam);
+        this.simulator = new PolicySimulatorPage(iam, bucketPolicies);
+        this.policies = new AttachedPolicyPages(iam);
         this.groups = new GroupPages(iam, policies);
     }
 
@@ -73,36 +73,36 @@ public final class UserPages {
     }
 
     /** Returns the logged-in user's IAM name, which omits the account prefix for users in a separate account. */
-    private static String own(LoginSession session) {
+    private static String ownName(LoginSession session) {
         return AccountName.of(session.user()).name();
     }
 
-    private Response list(Visit visit) throws IOException {
+    private Response list(PageContext context) throws IOException {
         List<Html> rows = new ArrayList<>();
         String next;
         try {
-            Part page = iam.ask(visit, "ListUsers", "Marker", visit.parameter("after"));
+            Part page = iam.call(context, "ListUsers", "Marker", context.parameter("after"));
             for (Part user : page.members("Users")) {
                 rows.add(Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}<td><code>{}</code>", link(user.text("UserName")),
                         user.text("UserName"), Amounts.time(Instant.parse(user.text("CreateDate"))), user.text("Arn")));
             }
             next = page.text("Marker");
-        } catch (HttpException refused) {
+        } catch (HttpException rejected) {
             // Users who cannot list users can still view their own page.
-            boolean isUser = visit.session().identity().principal().isUser();
-            if (refused.status() == 403) return Visit.goOn(isUser ? link(own(visit.session())) : "sessions");
-            throw refused;
+            boolean isUser = context.session().identity().principal().isUser();
+            if (rejected.status() == 403) return PageContext.redirect(isUser ? link(ownName(context.session())) : "sessions");
+            throw rejected;
         }
-        return visit.show("Users", "s3.user.list", Html.of("""
+        return context.show("Users", "s3.user.list", Html.of("""
                 {}{}{}
                 <p>Use <a href="groups">groups</a> and <a href="policies">policies</a> to manage permissions for many users.
                 View <a href="sessions">active console sessions</a>.</p>
-                """, visit.session().mayAnywhere("iam:CreateUser") ? creation() : Html.NONE,
+                """, context.session().mayAnywhere("iam:CreateUser") ? createForm() : Html.NONE,
                 Table.of("Users", List.of("Name", "Created", "ARN"), rows, "No users yet."),
                 Table.more(PageLinks.to("users", "after", next), "Next page").when(!next.isEmpty())));
     }
 
-    private static Html creation() {
+    private static Html createForm() {
         return Html.of("""
                 <form method="post" action="user-create" class="line"><input name="name" required maxlength="64"
                 pattern="[A-Za-z0-9_+=,.@\\-]+"
@@ -112,55 +112,55 @@ public final class UserPages {
     }
 
     /** Returns the URL of the user with exactly this name, or empty if there is none or access is denied. */
-    public Optional<String> find(Visit visit, String name) throws IOException {
+    public Optional<String> find(PageContext context, String name) throws IOException {
         if (!name.matches("[A-Za-z0-9_+=,.@-]+")) return Optional.empty();
         try {
-            return Optional.of(link(iam.ask(visit, "GetUser", "UserName", name).text("UserName")));
+            return Optional.of(link(iam.call(context, "GetUser", "UserName", name).text("UserName")));
         } catch (HttpException unknown) {
             return Optional.empty();
         }
     }
 
-    private Response create(Visit visit) throws IOException {
-        String name = visit.required("name");
-        String role = visit.required("role");
+    private Response create(PageContext context) throws IOException {
+        String name = context.required("name");
+        String role = context.required("role");
         if (!ROLES.containsKey(role)) throw new HttpException(400, "unknown role " + role);
-        visit.changes("user " + name + " created with permissions: " + ROLES.get(role));
-        iam.ask(visit, "CreateUser", "UserName", name);
+        context.audit("user " + name + " created with permissions: " + ROLES.get(role));
+        iam.call(context, "CreateUser", "UserName", name);
         switch (role) {
-            case "writer" -> attach(visit, name, "AmazonS3FullAccess");
-            case "reader" -> attach(visit, name, "AmazonS3ReadOnlyAccess");
-            case "administrator" -> attach(visit, name, "AdministratorAccess");
+            case "writer" -> attach(context, name, "AmazonS3FullAccess");
+            case "reader" -> attach(context, name, "AmazonS3ReadOnlyAccess");
+            case "administrator" -> attach(context, name, "AdministratorAccess");
             case "viewer" -> {
-                attach(visit, name, "AmazonS3ReadOnlyAccess");
-                put(visit, name, "\"kelp:Read\"");
+                attach(context, name, "AmazonS3ReadOnlyAccess");
+                put(context, name, "\"kelp:Read\"");
             }
             case "operator" -> {
-                attach(visit, name, "AmazonS3FullAccess");
-                put(visit, name, "\"kelp:Read\",\"kelp:Repair\"");
+                attach(context, name, "AmazonS3FullAccess");
+                put(context, name, "\"kelp:Read\",\"kelp:Repair\"");
             }
             default -> { }
         }
-        return visit.done("User " + name + " created. Next, create an access key.", link(name));
+        return context.done("User " + name + " created. Next, create an access key.", link(name));
     }
 
-    private void attach(Visit visit, String user, String policy) throws IOException {
-        iam.ask(visit, "AttachUserPolicy", "UserName", user, "PolicyArn", BuiltInPolicies.PREFIX + policy);
+    private void attach(PageContext context, String user, String policy) throws IOException {
+        iam.call(context, "AttachUserPolicy", "UserName", user, "PolicyArn", BuiltInPolicies.PREFIX + policy);
     }
 
-    private void put(Visit visit, String user, String actions) throws IOException {
-        iam.ask(visit, "PutUserPolicy", "UserName", user, "PolicyName", "cluster", "PolicyDocument", OF_CLUSTER.formatted(actions));
+    private void put(PageContext context, String user, String actions) throws IOException {
+        iam.call(context, "PutUserPolicy", "UserName", user, "PolicyName", "cluster", "PolicyDocument", CLUSTER_POLICY.formatted(actions));
     }
 
-    private Response show(Visit visit) throws IOException {
-        LoginSession session = visit.session();
-        String name = visit.parameter("name").isEmpty() ? own(session) : visit.parameter("name");
+    private Response show(PageContext context) throws IOException {
+        LoginSession session = context.session();
+        String name = context.parameter("name").isEmpty() ? ownName(session) : context.parameter("name");
         boolean maySeeGroups = session.mayAnywhere("iam:GetGroup");
-        List<Html> groups = iam.ask(visit, "ListGroupsForUser", "UserName", name).members("Groups").stream()
+        List<Html> groups = iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups").stream()
                 .map(group -> group.text("GroupName"))
                 .map(group -> maySeeGroups ? Html.of("<a href=\"{}\">{}</a>", GroupPages.link(group), group)
                         : Html.of("{}", group)).toList();
-        return visit.show(name, Visit.command("s3.user.show -name=", name), Html.of("""
+        return context.show(name, PageContext.command("s3.user.show -name=", name), Html.of("""
                 {}
                 <dl class="facts"><dt>Groups<dd>{}{}</dl>
                 {}
@@ -169,34 +169,34 @@ public final class UserPages {
                 {}
                 """, Html.of("<nav class=\"path\" aria-label=\"Breadcrumb\"><ol><li><a" + " href=\"users\">Users</a></ol></nav>")
                         .when(session.mayAnywhere("iam:ListUsers")), groups.isEmpty() ? "None" : Html.join(groups),
-                new Html("<dt>Console<dd><a href=\"sessions\">Your sessions</a>").when(name.equals(own(session))), keys.of(visit, name),
-                policies.of(visit, new PolicyHolder(PolicyHolder.USER, name)),
-                session.mayAnywhere("iam:SimulatePrincipalPolicy") ? rights.of(visit, name) : Html.NONE, Html.of("""
+                new Html("<dt>Console<dd><a href=\"sessions\">Your sessions</a>").when(name.equals(ownName(session))), keys.of(context, name),
+                policies.of(context, new PolicyHolder(PolicyHolder.USER, name)),
+                session.mayAnywhere("iam:SimulatePrincipalPolicy") ? simulator.of(context, name) : Html.NONE, Html.of("""
                 <details class="menu danger"><summary>Delete user</summary><form method="post" action="user-delete" class="stack">
                 <input type="hidden" name="name" value="{}">
                 <p>Applications using access keys for {} will lose access immediately.</p>
                 <button class="danger">Delete {}</button></form></details>
-                """, name, name, name).when(!name.equals(own(session)) && session.mayAnywhere("iam:DeleteUser"))));
+                """, name, name, name).when(!name.equals(ownName(session)) && session.mayAnywhere("iam:DeleteUser"))));
     }
 
-    private Response delete(Visit visit) throws IOException {
-        String name = visit.required("name");
-        if (name.equals(own(visit.session()))) throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
-        visit.changes("user " + name + " deleted");
+    private Response delete(PageContext context) throws IOException {
+        String name = context.required("name");
+        if (name.equals(ownName(context.session()))) throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
+        context.audit("user " + name + " deleted");
         // IAM deletes a user only once its keys, policies and group memberships are gone.
-        for (Part key : iam.ask(visit, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
-            iam.ask(visit, "DeleteAccessKey", "UserName", name, "AccessKeyId", key.text("AccessKeyId"));
+        for (Part key : iam.call(context, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
+            iam.call(context, "DeleteAccessKey", "UserName", name, "AccessKeyId", key.text("AccessKeyId"));
         }
-        for (Part policy : iam.ask(visit, "ListAttachedUserPolicies", "UserName", name).members("AttachedPolicies")) {
-            iam.ask(visit, "DetachUserPolicy", "UserName", name, "PolicyArn", policy.text("PolicyArn"));
+        for (Part policy : iam.call(context, "ListAttachedUserPolicies", "UserName", name).members("AttachedPolicies")) {
+            iam.call(context, "DetachUserPolicy", "UserName", name, "PolicyArn", policy.text("PolicyArn"));
         }
-        for (Part policy : iam.ask(visit, "ListUserPolicies", "UserName", name).members("PolicyNames")) {
-            iam.ask(visit, "DeleteUserPolicy", "UserName", name, "PolicyName", policy.element().getTextContent());
+        for (Part policy : iam.call(context, "ListUserPolicies", "UserName", name).members("PolicyNames")) {
+            iam.call(context, "DeleteUserPolicy", "UserName", name, "PolicyName", policy.element().getTextContent());
         }
-        for (Part group : iam.ask(visit, "ListGroupsForUser", "UserName", name).members("Groups")) {
-            iam.ask(visit, "RemoveUserFromGroup", "UserName", name, "GroupName", group.text("GroupName"));
+        for (Part group : iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups")) {
+            iam.call(context, "RemoveUserFromGroup", "UserName", name, "GroupName", group.text("GroupName"));
         }
-        iam.ask(visit, "DeleteUser", "UserName", name);
-        return visit.done("User " + name + " deleted.", "users");
+        iam.call(context, "DeleteUser", "UserName", name);
+        return context.done("User " + name + " deleted.", "users");
     }
 }

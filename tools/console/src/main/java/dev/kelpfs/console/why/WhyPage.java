@@ -2,10 +2,10 @@ package dev.kelpfs.console.why;
 
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.why.Check.Remedy;
 import dev.kelpfs.console.work.JobPages;
 import dev.kelpfs.entry.EntryPath;
@@ -25,7 +25,7 @@ public final class WhyPage {
     }
 
     public Page page() {
-        return Page.of("why", "Write diagnostics", Right.READ, this::show);
+        return Page.of("why", "Write diagnostics", Permission.READ, this::show);
     }
 
     /** Parses user input: a name such as {@code photos} is a bucket, and anything starting with a slash is a path. */
@@ -33,10 +33,10 @@ public final class WhyPage {
         return EntryPath.parse(text.startsWith("/") ? text : "/buckets/" + text);
     }
 
-    private Response show(Visit visit) throws IOException {
-        String where = visit.parameter("where");
-        String user = visit.parameter("user");
-        return visit.show("Write diagnostics", "", Html.of("""
+    private Response show(PageContext context) throws IOException {
+        String where = context.parameter("where");
+        String user = context.parameter("user");
+        return context.show("Write diagnostics", "", Html.of("""
                 <form method="get" action="why" class="line">
                 <input name="where" value="{}" required placeholder="Bucket, path (e.g. /buckets/a/b.txt) or request ID"
                 aria-label="Bucket, path or request ID" spellcheck="false">
@@ -45,25 +45,25 @@ public final class WhyPage {
                 {}
                 """, where, user, where.isEmpty()
                         ? Html.of("<p class=\"quiet\">Find out why a write fails. Checks run in the same order as" + " for a real write.</p>")
-                        : RefusedRequest.isId(where) ? ofRequest(visit.session(), where)
-                        : findings(visit.session(), where, user)));
+                        : RejectedRequest.isId(where) ? ofRequest(context.session(), where)
+                        : findings(context.session(), where, user)));
     }
 
     private Html ofRequest(LoginSession session, String id) throws IOException {
-        Optional<RefusedRequest> refused = checks.refused(id);
-        if (refused.isEmpty()) {
+        Optional<RejectedRequest> rejected = checks.rejected(id);
+        if (rejected.isEmpty()) {
             return Html.of("<p class=\"empty\">No rejected write request found with this ID. S3 gateways retain them for" + " one hour.</p>");
         }
-        return Html.of("<p class=\"problem\">{}</p><p>Request time: {}. Current check results:</p>{}", refused.get().text(),
-                Amounts.time(refused.get().time()), findings(
-                session, checks.of(refused.get()), refused.get().path().toString(), refused.get().who()));
+        return Html.of("<p class=\"problem\">{}</p><p>Request time: {}. Current check results:</p>{}", rejected.get().text(),
+                Amounts.time(rejected.get().time()), findings(
+                session, checks.of(rejected.get()), rejected.get().path().toString(), rejected.get().who()));
     }
 
     private Html findings(LoginSession session, String where, String user) throws IOException {
         try {
             return findings(session, checks.of(path(where), user), where, user);
-        } catch (EntryPathException wrong) {
-            throw new HttpException(400, String.valueOf(wrong.getMessage()));
+        } catch (EntryPathException invalid) {
+            throw new HttpException(400, String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -91,14 +91,14 @@ public final class WhyPage {
         return switch (remedy) {
             case Remedy.Open(var text, var page) -> Html.of("<p><a class=\"button\" href=\"{}\">{}</a></p>", page, text);
             case Remedy.Run(var text, var action, var field, var value) -> JobPages.button(action, text, field, value)
-                    .when(session.may(Right.CONFIGURE) && session.may(Right.REPAIR));
+                    .when(session.may(Permission.CONFIGURE) && session.may(Permission.REPAIR));
         };
     }
 
     private static Html command(String where, String user) {
-        String path = Visit.command("weed why -path=", where);
-        String ofUser = user.isEmpty() ? "" : Visit.command(" -user=", user);
-        return Html.of("<p class=\"command\">Equivalent CLI command: <code>{}{}</code></p>", path, ofUser)
-                .when(!path.isEmpty() && user.isEmpty() == ofUser.isEmpty());
+        String path = PageContext.command("weed why -path=", where);
+        String userFlag = user.isEmpty() ? "" : PageContext.command(" -user=", user);
+        return Html.of("<p class=\"command\">Equivalent CLI command: <code>{}{}</code></p>", path, userFlag)
+                .when(!path.isEmpty() && user.isEmpty() == userFlag.isEmpty());
     }
 }

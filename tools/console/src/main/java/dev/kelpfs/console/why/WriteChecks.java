@@ -47,7 +47,7 @@ public final class WriteChecks {
     private static final Remedy SERVERS = new Remedy.Open("View servers", "servers");
 
     /** The identity used for unsigned requests, if it is configured. */
-    private static final String NOBODY = "anonymous";
+    private static final String ANONYMOUS = "anonymous";
 
     private final FileTree files;
     private final Supplier<Identities> identities;
@@ -60,8 +60,8 @@ public final class WriteChecks {
     }
 
     /** Looks up a request that was rejected within the last hour. */
-    public Optional<RefusedRequest> refused(String id) throws IOException {
-        return RefusedRequest.find(files, id);
+    public Optional<RejectedRequest> rejected(String id) throws IOException {
+        return RejectedRequest.find(files, id);
     }
 
     /**
@@ -81,20 +81,20 @@ public final class WriteChecks {
                     .with(new Remedy.Open("View buckets", "buckets")));
             if (entry.isEmpty()) return checks;
         }
-        if (!user.isEmpty()) checks.addAll(rights(path, bucket, entry, user));
+        if (!user.isEmpty()) checks.addAll(permissions(path, bucket, entry, user));
         PathConf rule = rule(path);
-        checks.add(changeable(rule));
+        checks.add(writable(rule));
         if (entry.isPresent()) checks.add(quota(entry.get()));
-        checks.add(place(bucket.orElse(rule.getCollection()), rule));
+        checks.add(assignment(bucket.orElse(rule.getCollection()), rule));
         return checks;
     }
 
     /** Runs the checks for a rejected request against the current state. */
-    public List<Check> of(RefusedRequest refused) throws IOException {
-        if (!refused.who().isEmpty()) return of(refused.path(), refused.who());
-        if (identities.get().named(NOBODY).isPresent()) return of(refused.path(), NOBODY);
-        List<Check> checks = new ArrayList<>(of(refused.path(), ""));
-        Optional<String> bucket = bucket(refused.path());
+    public List<Check> of(RejectedRequest rejected) throws IOException {
+        if (!rejected.who().isEmpty()) return of(rejected.path(), rejected.who());
+        if (identities.get().named(ANONYMOUS).isPresent()) return of(rejected.path(), ANONYMOUS);
+        List<Check> checks = new ArrayList<>(of(rejected.path(), ""));
+        Optional<String> bucket = bucket(rejected.path());
         Optional<Entry> entry = bucket.isEmpty() ? Optional.empty() : files.find(files.buckets().child(bucket.get()));
         PolicyRequest unsigned = new PolicyRequest(List.of("*"), "s3:PutObject", "arn:aws:s3:::" + bucket.orElse("") + "/x",
                 name -> List.of());
@@ -106,7 +106,7 @@ public final class WriteChecks {
         return checks;
     }
 
-    private static Check changeable(PathConf rule) {
+    private static Check writable(PathConf rule) {
         String question = "Path is writable";
         if (!rule.getReadOnly()) return Check.good(question, "no read-only rule applies");
         String prefix = rule.getLocationPrefix();
@@ -119,7 +119,7 @@ public final class WriteChecks {
         return new Remedy.Open("Bucket settings for " + bucket, PageLinks.to("bucket", "name", bucket));
     }
 
-    private static Remedy rights(String user) {
+    private static Remedy permissions(String user) {
         return new Remedy.Open("Permissions for " + user, PageLinks.to("user", "name", user));
     }
 
@@ -129,7 +129,7 @@ public final class WriteChecks {
                 ? Optional.of(path.toString().substring(buckets.length()).split("/", 2)[0]) : Optional.empty();
     }
 
-    private List<Check> rights(EntryPath path, Optional<String> bucket, Optional<Entry> entry, String user) {
+    private List<Check> permissions(EntryPath path, Optional<String> bucket, Optional<Entry> entry, String user) {
         Optional<Identity> found = identities.get().named(user);
         if (found.isEmpty()) {
             return List.of(Check.bad("User exists", "user " + user + " does not exist or is disabled", "Check the Users page")
@@ -143,24 +143,24 @@ public final class WriteChecks {
                 "arn:aws:s3:::" + bucket.get() + "/" + (key.isEmpty() ? "x" : key), name -> List.of());
         String question = "Policies allow the write";
         Optional<Policy.Reason> own = identity.explain(request);
-        Optional<Policy.Reason> ofBucket = bucketPolicy(entry).flatMap(policy -> policy.explain(request));
-        Optional<Policy.Reason> denial = List.of(own, ofBucket).stream().flatMap(Optional::stream)
+        Optional<Policy.Reason> fromBucketPolicy = bucketPolicy(entry).flatMap(policy -> policy.explain(request));
+        Optional<Policy.Reason> denial = List.of(own, fromBucketPolicy).stream().flatMap(Optional::stream)
                 .filter(reason -> reason.decision() == Decision.DENY).findFirst();
         if (denial.isPresent()) {
             return List.of(known, Check.bad(question, "explicitly denied by " + denial.get(), "Edit or remove that statement")
-                    .with(denial.equals(own) ? rights(user) : settings(bucket.get())));
+                    .with(denial.equals(own) ? permissions(user) : settings(bucket.get())));
         }
-        boolean isForeign = entry.isPresent() && identities.get().isForeign(identity, ObjectAttributes.owner(entry.get()));
-        if (isForeign && ofBucket.isEmpty()) {
+        boolean isCrossAccount = entry.isPresent() && identities.get().isCrossAccount(identity, ObjectAttributes.owner(entry.get()));
+        if (isCrossAccount && fromBucketPolicy.isEmpty()) {
             return List.of(known, Check.bad(question, "the bucket belongs to another account, and its policy does not allow " + user + " to write",
                     "Grant s3:PutObject to " + identity.principal().arn() + " in the bucket policy")
                             .with(settings(bucket.get())));
         }
-        Optional<Policy.Reason> permit = isForeign ? own : own.or(() -> ofBucket);
+        Optional<Policy.Reason> permit = isCrossAccount ? own : own.or(() -> fromBucketPolicy);
         if (permit.isPresent()) return List.of(known, Check.good(question, "allowed by " + permit.get()));
         if (identity.isAllowed(ActionKind.WRITE, bucket.get(), key)) return List.of(known, Check.good(question, "user " + user + " has the Write action"));
         return List.of(known, Check.bad(question, "no policy allows " + user + " to write here",
-                "Attach a policy that allows s3:PutObject on arn:aws:s3:::" + bucket.get() + "/*").with(rights(user)));
+                "Attach a policy that allows s3:PutObject on arn:aws:s3:::" + bucket.get() + "/*").with(permissions(user)));
     }
 
     private static Optional<Policy> bucketPolicy(Optional<Entry> bucket) {
@@ -178,8 +178,8 @@ public final class WriteChecks {
         try (InputStream content = files.open(file.get().getChunksList(), 0, EntryContent.size(file.get()))) {
             byte[] text = file.get().getContent().isEmpty() ? content.readAllBytes() : file.get().getContent().toByteArray();
             JsonFormat.parser().ignoringUnknownFields().merge(new String(text, UTF_8), rules);
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("cannot parse the rules in " + RULES + ": " + damaged.getMessage(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException("cannot parse the rules in " + RULES + ": " + corrupt.getMessage(), corrupt);
         }
         return rules.getLocationsList().stream().filter(rule -> path.toString().startsWith(rule.getLocationPrefix())
                         || (path + "/").equals(rule.getLocationPrefix()))
@@ -193,9 +193,9 @@ public final class WriteChecks {
         if (bucket.getQuota() <= 0) return Check.good(question, "no quota is set");
         long used;
         try {
-            used = Sizes.ofCollection(ClusterTopology.ask(masters), bucket.getName());
-        } catch (ServerCallException silent) {
-            return Check.unknown(question, "cannot get the bucket size from the masters: " + silent.getMessage());
+            used = Sizes.ofCollection(ClusterTopology.fetch(masters), bucket.getName());
+        } catch (ServerCallException unreachable) {
+            return Check.unknown(question, "cannot get the bucket size from the masters: " + unreachable.getMessage());
         }
         String of = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " used";
         return used < bucket.getQuota() ? Check.good(question, of)
@@ -203,18 +203,18 @@ public final class WriteChecks {
                         .with(settings(bucket.getName()));
     }
 
-    private Check place(String collection, PathConf rule) {
+    private Check assignment(String collection, PathConf rule) {
         String question = "A writable volume is available";
         AssignRequest request = AssignRequest.newBuilder().setCount(1).setCollection(collection).setReplication(rule.getReplication())
                 .setTtl(rule.getTtl()).setDiskType(rule.getDiskType()).setDataCenter(rule.getDataCenter()).setRack(rule.getRack()).build();
         try {
-            AssignResponse answer = masters.ask("volume assignment", MasterRpc.SHORT, stub -> stub.assign(request));
-            if (answer.getError().isEmpty()) {
-                return Check.good(question, "assigned to volume " + answer.getFid().split(",")[0] + " on " + answer.getLocation().getUrl());
+            AssignResponse response = masters.callLeader("volume assignment", MasterRpc.SHORT, stub -> stub.assign(request));
+            if (response.getError().isEmpty()) {
+                return Check.good(question, "assigned to volume " + response.getFid().split(",")[0] + " on " + response.getLocation().getUrl());
             }
-            return Check.bad(question, cause(answer.getError()), "Check the Servers and Volumes pages").with(SERVERS);
-        } catch (ServerCallException refused) {
-            return Check.bad(question, cause(String.valueOf(refused.getMessage())), "Check the Servers and Volumes pages").with(SERVERS);
+            return Check.bad(question, cause(response.getError()), "Check the Servers and Volumes pages").with(SERVERS);
+        } catch (ServerCallException rejected) {
+            return Check.bad(question, cause(String.valueOf(rejected.getMessage())), "Check the Servers and Volumes pages").with(SERVERS);
         }
     }
 

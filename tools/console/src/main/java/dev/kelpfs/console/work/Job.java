@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** A running or finished shell command. Thread-safe. */
 public final class Job {
-    private static final int MOST_OUTPUT = 1 << 20;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     private final int number;
     private final String command;
@@ -16,7 +16,7 @@ public final class Job {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream() {
         @Override
         public synchronized void write(byte[] bytes, int offset, int length) {
-            if (size() < MOST_OUTPUT) super.write(bytes, offset, length);
+            if (size() < MAX_OUTPUT_BYTES) super.write(bytes, offset, length);
         }
     };
     private volatile Optional<Result> result = Optional.empty();

@@ -4,9 +4,9 @@ import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -22,29 +22,29 @@ public final class JobPages {
     public static final String PATH = "/[A-Za-z0-9/._-]*";
 
     /** An action that users can run: its command template and the pattern that each parameter must match. */
-    private record Action(Right right, String command, Map<String, String> values) {}
+    private record Action(Permission permission, String command, Map<String, String> values) {}
 
     private static final Map<String, Action> ACTIONS = Map.ofEntries(
-            Map.entry("vacuum", new Action(Right.REPAIR, "volume.vacuum -garbageThreshold=0 -volumeId={volume}", Map.of("volume", NUMBER))),
-            Map.entry("vacuum-all", new Action(Right.REPAIR, "volume.vacuum -garbageThreshold=0.1", Map.of())),
-            Map.entry("scrub", new Action(Right.REPAIR, "volume.scrub -volumeId={volume}", Map.of("volume", NUMBER))),
-            Map.entry("repair", new Action(Right.REPAIR, "volume.fix.replication -apply", Map.of())),
-            Map.entry("balance", new Action(Right.REPAIR, "volume.balance -apply", Map.of())),
-            Map.entry("readonly", new Action(Right.REPAIR, "volume.mark -node={server} -volumeId={volume} -readonly",
+            Map.entry("vacuum", new Action(Permission.REPAIR, "volume.vacuum -garbageThreshold=0 -volumeId={volume}", Map.of("volume", NUMBER))),
+            Map.entry("vacuum-all", new Action(Permission.REPAIR, "volume.vacuum -garbageThreshold=0.1", Map.of())),
+            Map.entry("scrub", new Action(Permission.REPAIR, "volume.scrub -volumeId={volume}", Map.of("volume", NUMBER))),
+            Map.entry("repair", new Action(Permission.REPAIR, "volume.fix.replication -apply", Map.of())),
+            Map.entry("balance", new Action(Permission.REPAIR, "volume.balance -apply", Map.of())),
+            Map.entry("readonly", new Action(Permission.REPAIR, "volume.mark -node={server} -volumeId={volume} -readonly",
                     Map.of("server", SERVER, "volume", NUMBER))),
-            Map.entry("writable", new Action(Right.REPAIR, "volume.mark -node={server} -volumeId={volume} -writable",
+            Map.entry("writable", new Action(Permission.REPAIR, "volume.mark -node={server} -volumeId={volume} -writable",
                     Map.of("server", SERVER, "volume", NUMBER))),
-            Map.entry("move", new Action(Right.REPAIR, "volume.move -source={server} -target={target} -volumeId={volume}",
+            Map.entry("move", new Action(Permission.REPAIR, "volume.move -source={server} -target={target} -volumeId={volume}",
                     Map.of("server", SERVER, "target", SERVER, "volume", NUMBER))),
-            Map.entry("maintenance-on", new Action(Right.CONFIGURE, "volumeServer.state -nodes={server} -maintenanceOn",
+            Map.entry("maintenance-on", new Action(Permission.CONFIGURE, "volumeServer.state -nodes={server} -maintenanceOn",
                     Map.of("server", SERVER))),
-            Map.entry("maintenance-off", new Action(Right.CONFIGURE, "volumeServer.state -nodes={server} -maintenanceOff",
+            Map.entry("maintenance-off", new Action(Permission.CONFIGURE, "volumeServer.state -nodes={server} -maintenanceOff",
                     Map.of("server", SERVER))),
-            Map.entry("evacuate", new Action(Right.CONFIGURE, "volumeServer.evacuate -node={server} -apply", Map.of("server", SERVER))),
-            Map.entry("forget", new Action(Right.CONFIGURE, "cluster.forget -node={server}", Map.of("server", SERVER))),
-            Map.entry("writable-path", new Action(Right.CONFIGURE, "fs.configure -locationPrefix={path} -readOnly=false -apply",
+            Map.entry("evacuate", new Action(Permission.CONFIGURE, "volumeServer.evacuate -node={server} -apply", Map.of("server", SERVER))),
+            Map.entry("forget", new Action(Permission.CONFIGURE, "cluster.forget -node={server}", Map.of("server", SERVER))),
+            Map.entry("writable-path", new Action(Permission.CONFIGURE, "fs.configure -locationPrefix={path} -readOnly=false -apply",
                     Map.of("path", PATH))),
-            Map.entry("transfer", new Action(Right.CONFIGURE, "cluster.raft.transferLeader", Map.of())));
+            Map.entry("transfer", new Action(Permission.CONFIGURE, "cluster.raft.transferLeader", Map.of())));
 
     private final Jobs jobs;
     private final Function<LoginSession, Html> repairs;
@@ -60,35 +60,35 @@ public final class JobPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("repairs", "Repairs", Right.READ, this::list), Page.of("run", "", Right.REPAIR, this::run));
+        return List.of(Page.of("repairs", "Repairs", Permission.READ, this::list), Page.of("run", "", Permission.REPAIR, this::run));
     }
 
-    private Response run(Visit visit) throws IOException {
-        String name = visit.required("action");
+    private Response run(PageContext context) throws IOException {
+        String name = context.required("action");
         Action action = ACTIONS.get(name);
-        if (action == null || !visit.session().may(action.right)) throw new HttpException(403, "access denied for action " + name);
+        if (action == null || !context.session().may(action.permission)) throw new HttpException(403, "access denied for action " + name);
         String command = action.command;
         for (Map.Entry<String, String> value : action.values.entrySet()) {
-            String given = visit.required(value.getKey());
+            String given = context.required(value.getKey());
             if (!given.matches(value.getValue())) throw new HttpException(400, "invalid " + value.getKey() + ": " + given);
             command = command.replace("{" + value.getKey() + "}", given);
         }
-        visit.changes("started " + command);
-        jobs.start(command, visit.session().user());
-        return visit.done("Job started: " + command, "repairs");
+        context.audit("started " + command);
+        jobs.start(command, context.session().user());
+        return context.done("Job started: " + command, "repairs");
     }
 
-    private Response list(Visit visit) {
+    private Response list(PageContext context) {
         List<Job> all = jobs.all();
         Html list = all.isEmpty() ? Html.of("<p class=\"empty\">No jobs have been run since the console started.</p>")
                 : Html.join(all.stream().map(JobPages::job));
-        return visit.show("Repairs", "cluster.repairs", Html.of("""
+        return context.show("Repairs", "cluster.repairs", Html.of("""
                 {}
                 <section><h2>Jobs</h2><p>Jobs keep running if you close this page.</p>{}{}</section>
-                """, repairs.apply(visit.session()),
+                """, repairs.apply(context.session()),
                 Html.of("<div class=\"line\">{}{}{}</div>", button("repair", "Repair replicas now"),
                         button("vacuum-all", "Vacuum all volumes"), button("balance", "Rebalance volumes"))
-                        .when(visit.session().may(Right.REPAIR)), list));
+                        .when(context.session().may(Permission.REPAIR)), list));
     }
 
     /**

@@ -27,17 +27,17 @@ import java.util.function.Consumer;
 
 /** Runs shell commands in the background and retains the most recent ones with their output. Thread-safe. */
 public final class Jobs {
-    private static final int MOST_KEPT = 50;
-    private static final int MOST_RUNNING = 4;
-    private static final Duration SHORT = Duration.ofSeconds(20);
-    private static final Duration STEP = Duration.ofMillis(20);
+    private static final int MAX_RETAINED = 50;
+    private static final int MAX_RUNNING = 4;
+    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration MASTERS_WAIT = Duration.ofSeconds(10);
 
     private final ServerEnvironment environment;
     private final RpcChannels channels;
     private final ExecutorService threads;
     private final ShellOptions options;
-    private final Consumer<Job> ended;
+    private final Consumer<Job> onFinished;
     /** Newest first. */
     @GuardedBy("this")
     private final Deque<Job> jobs = new ArrayDeque<>();
@@ -48,12 +48,12 @@ public final class Jobs {
      *
      * @param onFinished called when a job finishes
      */
-    public Jobs(ServerBuilder server, List<ServerAddress> masters, Consumer<Job> ended) {
+    public Jobs(ServerBuilder server, List<ServerAddress> masters, Consumer<Job> onFinished) {
         this.environment = server.environment();
         this.channels = server.channels();
         this.threads = server.threads();
-        this.options = new ShellOptions(masters, Optional.empty(), "", MASTERS_WAIT, server.toOthers());
-        this.ended = ended;
+        this.options = new ShellOptions(masters, Optional.empty(), "", MASTERS_WAIT, server.clientTls());
+        this.onFinished = onFinished;
     }
 
     /**
@@ -63,12 +63,12 @@ public final class Jobs {
      * @throws HttpException 503 if too many jobs are running
      */
     public synchronized Job start(String command, String user) {
-        if (jobs.stream().filter(job -> job.result().isEmpty()).count() >= MOST_RUNNING) {
-            throw new HttpException(503, MOST_RUNNING + " jobs are already running; try again when one has finished");
+        if (jobs.stream().filter(job -> job.result().isEmpty()).count() >= MAX_RUNNING) {
+            throw new HttpException(503, MAX_RUNNING + " jobs are already running; try again when one has finished");
         }
         Job job = new Job(++last, command, user, environment.clock().instant());
         jobs.addFirst(job);
-        if (jobs.size() > MOST_KEPT) jobs.removeLast();
+        if (jobs.size() > MAX_RETAINED) jobs.removeLast();
         threads.execute(() -> run(job));
         return job;
     }
@@ -78,11 +78,11 @@ public final class Jobs {
      *
      * @throws HttpException if it fails, with the last line of its output, or if it times out
      */
-    public void finish(String command, String user) {
+    public void runAndWait(String command, String user) {
         Job job = start(command, user);
         long start = environment.ticker().nanos();
         try {
-            while (job.result().isEmpty() && environment.ticker().since(start).compareTo(SHORT) < 0) environment.ticker().sleep(STEP);
+            while (job.result().isEmpty() && environment.ticker().since(start).compareTo(WAIT_TIMEOUT) < 0) environment.ticker().sleep(POLL_INTERVAL);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -104,7 +104,7 @@ public final class Jobs {
             throw new IllegalStateException("unexpected I/O error on in-memory input", unreadable);
         } finally {
             job.end(isDone, environment.clock().instant());
-            ended.accept(job);
+            onFinished.accept(job);
         }
     }
 

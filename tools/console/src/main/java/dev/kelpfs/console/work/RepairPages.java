@@ -2,9 +2,9 @@ package dev.kelpfs.console.work;
 
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession;
-import dev.kelpfs.console.login.LoginSession.Right;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.Visit;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.client.MasterRpc;
@@ -18,10 +18,10 @@ import java.util.function.Supplier;
 /** Shows the masters' automatic repairs and lets users control them. */
 public final class RepairPages {
     /** How long a canceled repair is postponed before it restarts. */
-    private static final int PUT_OFF_SECONDS = 3600;
+    private static final int POSTPONE_SECONDS = 3600;
     private static final int MEBI_SHIFT = 20;
-    private static final long MOST_MEBIBYTES = 1 << 20;
-    private static final long LARGEST_VOLUME = 0xffff_ffffL;
+    private static final long MAX_MEBIBYTES = 1 << 20;
+    private static final long MAX_VOLUME_ID = 0xffff_ffffL;
 
     private final MasterRpc masters;
     private final Supplier<Health> health;
@@ -40,47 +40,47 @@ public final class RepairPages {
 
     /** Returns the target page of the repair control forms. */
     public Page changes() {
-        return Page.of("repairs-change", "", Right.REPAIR, this::change);
+        return Page.of("repairs-change", "", Permission.REPAIR, this::change);
     }
 
     /** Renders the automatic repairs section of the Repairs page. */
     public Html section(LoginSession session) {
-        return RepairTable.of(health.get(), session.may(Right.REPAIR));
+        return RepairTable.of(health.get(), session.may(Permission.REPAIR));
     }
 
-    private Response change(Visit visit) throws IOException {
-        ChangeRepairsRequest.Builder request = ChangeRepairsRequest.newBuilder().setBy(visit.session().user());
-        String change = visit.required("change");
+    private Response change(PageContext context) throws IOException {
+        ChangeRepairsRequest.Builder request = ChangeRepairsRequest.newBuilder().setBy(context.session().user());
+        String change = context.required("change");
         String command = "cluster.repairs -" + change;
         switch (change) {
             case "pause", "resume" -> request.setPaused(change.equals("pause"));
             case "first", "cancel" -> {
-                long volume = number(visit, "volume", LARGEST_VOLUME);
+                long volume = number(context, "volume", MAX_VOLUME_ID);
                 command += "=" + volume;
                 if (change.equals("first")) request.setFirst((int) volume);
-                else request.setPostpone(PostponeRepair.newBuilder().setVolumeId((int) volume).setSeconds(PUT_OFF_SECONDS));
+                else request.setPostpone(PostponeRepair.newBuilder().setVolumeId((int) volume).setSeconds(POSTPONE_SECONDS));
             }
             case "MBps" -> {
-                long speed = number(visit, "speed", MOST_MEBIBYTES);
+                long speed = number(context, "speed", MAX_MEBIBYTES);
                 command += "=" + speed;
                 request.setBytesPerSecond(speed << MEBI_SHIFT);
             }
             default -> throw new HttpException(400, "unknown repair action: " + change);
         }
-        visit.changes(command);
+        context.audit(command);
         try {
             String result = masters.changeRepairs(request.build());
-            return visit.done(Character.toUpperCase(result.charAt(0)) + result.substring(1) + " (" + command + ")", "repairs");
-        } catch (ServerCallException refused) {
-            throw new HttpException(409, String.valueOf(refused.getMessage()));
+            return context.done(Character.toUpperCase(result.charAt(0)) + result.substring(1) + " (" + command + ")", "repairs");
+        } catch (ServerCallException rejected) {
+            throw new HttpException(409, String.valueOf(rejected.getMessage()));
         } finally {
             changed.run();
         }
     }
 
-    private static long number(Visit visit, String field, long most) throws IOException {
-        String text = visit.required(field);
-        if (text.matches("[0-9]{1,10}") && Long.parseLong(text) <= most) return Long.parseLong(text);
-        throw new HttpException(400, field + " must be a number no greater than " + most + ", got " + text);
+    private static long number(PageContext context, String field, long max) throws IOException {
+        String text = context.required(field);
+        if (text.matches("[0-9]{1,10}") && Long.parseLong(text) <= max) return Long.parseLong(text);
+        throw new HttpException(400, field + " must be a number no greater than " + max + ", got " + text);
     }
 }

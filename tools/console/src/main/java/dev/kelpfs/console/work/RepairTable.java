@@ -32,12 +32,12 @@ final class RepairTable {
                 <section><h2>Automatic repairs</h2>
                 <p>If a server stays down past the grace period, its replicas are rebuilt on other servers.{}</p>
                 {}{}{}</section>
-                """, left(health, repairs), held, controls(health).when(mayRepair), Table.of("Automatic repairs",
+                """, backlog(health, repairs), held, controls(health).when(mayRepair), Table.of("Automatic repairs",
                         List.of("Status", "Description", "Progress", "-Actions"), rows, "No repairs needed."));
     }
 
     /** Renders the size of the backlog and the estimated time to clear it at the current rate. */
-    private static Html left(Health health, List<RepairRow> repairs) {
+    private static Html backlog(Health health, List<RepairRow> repairs) {
         long waiting = health.repairs().stream().mapToLong(AutomaticRepair::getWaiting).sum();
         if (waiting == 0) return Html.NONE;
         long bytes = health.repairs().stream().mapToLong(AutomaticRepair::getWaitingBytes).sum()

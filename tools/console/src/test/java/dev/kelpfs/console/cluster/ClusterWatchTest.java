@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 
 class ClusterWatchTest {
     @Test
-    void mastersThatNeedLongForAnAnswerAreAskedLessOften() {
-        Duration usual = Duration.ofSeconds(3);
-        assertThat(ClusterWatch.usedFor(Duration.ofMillis(50), usual, 5)).isEqualTo(usual);
-        assertThat(ClusterWatch.usedFor(Duration.ofSeconds(2), usual, 5)).isEqualTo(Duration.ofSeconds(10));
+    void pollsSlowMastersLessOften() {
+        Duration interval = Duration.ofSeconds(3);
+        assertThat(ClusterWatch.cacheTtl(Duration.ofMillis(50), interval, 5)).isEqualTo(interval);
+        assertThat(ClusterWatch.cacheTtl(Duration.ofSeconds(2), interval, 5)).isEqualTo(Duration.ofSeconds(10));
     }
 }

@@ -18,7 +18,7 @@ class HtmlTest {
     }
 
     @Test
-    void amountsAreShort() {
+    void formatsAmountsCompactly() {
         assertThat(Amounts.bytes(1)).isEqualTo("1 byte");
         assertThat(Amounts.bytes(999)).isEqualTo("999 bytes");
         assertThat(Amounts.bytes(1_234_567)).isEqualTo("1.2 MB");

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests session storage with a filer that is sometimes unavailable. */
 class SessionFilesTest {
-    private static final Instant BEGIN = Instant.parse("2026-12-01T08:00:00Z");
-    private static final Instant LATER = BEGIN.plusSeconds(600);
-    private static final ConsoleSession SESSION = new ConsoleSession("0-1", "anna", "key", BEGIN, BEGIN, BEGIN.plusSeconds(3600),
+    private static final Instant START = Instant.parse("2026-12-01T08:00:00Z");
+    private static final Instant LATER = START.plusSeconds(600);
+    private static final ConsoleSession SESSION = new ConsoleSession("0-1", "anna", "key", START, START, START.plusSeconds(3600),
             new Origin("10.0.0.1", "Firefox"), credentials("first"));
 
     private final Filer filer = new Filer();
-    private final SessionFiles files = new SessionFiles(filer, InstantSource.fixed(BEGIN));
+    private final SessionFiles files = new SessionFiles(filer, InstantSource.fixed(START));
 
     private static Credentials credentials(String renewal) {
         return new Credentials("key", "token", "proof", renewal, LATER);
@@ -37,12 +37,12 @@ class SessionFilesTest {
      * returned.
      */
     @Test
-    void whoLoggedInWithoutTheFilerStaysWhenItIsBack() throws Exception {
-        filer.isAway = true;
+    void sessionCreatedDuringOutageSurvivesRecovery() throws Exception {
+        filer.isDown = true;
         files.add(SESSION);
         files.change(SESSION.id(), session -> session.usedAt(LATER));
-        filer.isAway = false;
-        Await.until("the filer has the session", Await.LONGEST, () -> {
+        filer.isDown = false;
+        Await.until("the filer has the session", Await.MAX_TIMEOUT, () -> {
             assertThat(files.find(SESSION.id())).contains(SESSION.usedAt(LATER));
             return !filer.entries.isEmpty();
         });
@@ -51,16 +51,16 @@ class SessionFilesTest {
 
     /** A refresh token is single-use, so its replacement must not be lost. */
     @Test
-    void aRequestThatBeganBeforeARenewalDoesNotTakeItBack() {
+    void staleUpdateDoesNotRevertRenewal() {
         files.add(SESSION);
-        new SessionFiles(filer, InstantSource.fixed(BEGIN)).change(SESSION.id(), session -> session.with(credentials("second")));
+        new SessionFiles(filer, InstantSource.fixed(START)).change(SESSION.id(), session -> session.with(credentials("second")));
         files.change(SESSION.id(), session -> session.usedAt(LATER));
         assertThat(files.find(SESSION.id())).contains(SESSION.with(credentials("second")).usedAt(LATER));
     }
 
     private static final class Filer extends ForwardingFileTree {
         final Map<EntryPath, Entry> entries = new ConcurrentHashMap<>();
-        volatile boolean isAway;
+        volatile boolean isDown;
 
         Filer() {
             super(null);
@@ -68,13 +68,13 @@ class SessionFilesTest {
 
         @Override
         public Optional<Entry> find(EntryPath path) throws IOException {
-            if (isAway) throw new IOException("no filer is available");
+            if (isDown) throw new IOException("no filer is available");
             return Optional.ofNullable(entries.get(path));
         }
 
         @Override
         public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-            if (isAway) throw new IOException("no filer is available");
+            if (isDown) throw new IOException("no filer is available");
             return step.run(new Changes() {
                 @Override
                 public Optional<Entry> find(EntryPath path) {

@@ -37,9 +37,9 @@ public final class AdminLock implements AutoCloseable {
      * Minimum lease time that must remain before a cluster change, so that the request can complete. An older lease may
      * also come from a deposed leader, and a new leader knows nothing of existing locks.
      */
-    private static final Duration STEP = Duration.ofSeconds(6);
+    private static final Duration MIN_REMAINING = Duration.ofSeconds(6);
     /** How long a command waits for a late renewal. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(30);
     /** With a Kelp master, the upper half of the token stays the same until another client acquires the lock. */
     private static final int HOLD_SHIFT = 32;
 
@@ -68,9 +68,9 @@ public final class AdminLock implements AutoCloseable {
      *
      * @param requestedNanos when the request was sent; the ten seconds are conservatively counted from then
      */
-    private record Lease(long token, long sinceEpochNanos, long askedNanos) {
+    private record Lease(long token, long sinceEpochNanos, long requestedNanos) {
         boolean isValid(long nowNanos) {
-            return nowNanos - askedNanos < LEASE.toNanos();
+            return nowNanos - requestedNanos < LEASE.toNanos();
         }
 
         boolean continues(Lease before) {
@@ -117,9 +117,9 @@ public final class AdminLock implements AutoCloseable {
             while (true) {
                 Lease now = current();
                 if (now == null) return false;
-                if (now.isValid(ticker.nanos() + STEP.toNanos())) return true;
-                if (ticker.since(startNanos).compareTo(PATIENCE) >= 0) return false;
-                if (!renew(now, CALL_TIMEOUT)) pause.of(RETRY_AFTER);
+                if (now.isValid(ticker.nanos() + MIN_REMAINING.toNanos())) return true;
+                if (ticker.since(startNanos).compareTo(RENEWAL_TIMEOUT) >= 0) return false;
+                if (!renew(now, CALL_TIMEOUT)) pause.sleep(RETRY_AFTER);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -132,8 +132,8 @@ public final class AdminLock implements AutoCloseable {
     }
 
     /** Sets the holder's current activity, which is shown to waiting clients. */
-    public synchronized void setActivity(String what) {
-        message = what;
+    public synchronized void setActivity(String activity) {
+        message = activity;
     }
 
     /**
@@ -142,32 +142,32 @@ public final class AdminLock implements AutoCloseable {
      * @param onStatus receives a message when the holder changes, and when the lock is acquired after a wait
      * @throws ServerCallException if no master is reachable
      */
-    public void acquire(Consumer<String> tell) throws ServerCallException, InterruptedException {
-        String lastTold = "";
+    public void acquire(Consumer<String> onStatus) throws ServerCallException, InterruptedException {
+        String lastReported = "";
         while (!isHeld()) {
             try {
-                Lease given = request(true);
+                Lease granted = request(true);
                 synchronized (this) {
-                    lease = given;
+                    lease = granted;
                     lost = false;
                 }
-            } catch (ServerCallException refused) {
-                if (refused.code() == Status.Code.UNAVAILABLE) throw refused;
+            } catch (ServerCallException rejected) {
+                if (rejected.code() == Status.Code.UNAVAILABLE) throw rejected;
                 String holder = holder().orElse("");
-                if (holder.isEmpty() && refused.code() != Status.Code.UNKNOWN) throw refused;
-                if (!holder.equals(lastTold) && !holder.isEmpty()) tell.accept("waiting for the lock, currently held by " + holder);
-                lastTold = holder.isEmpty() ? lastTold : holder;
-                pause.of(RETRY_AFTER);
+                if (holder.isEmpty() && rejected.code() != Status.Code.UNKNOWN) throw rejected;
+                if (!holder.equals(lastReported) && !holder.isEmpty()) onStatus.accept("waiting for the lock, currently held by " + holder);
+                lastReported = holder.isEmpty() ? lastReported : holder;
+                pause.sleep(RETRY_AFTER);
             }
         }
-        if (!lastTold.isEmpty()) tell.accept("lock acquired");
+        if (!lastReported.isEmpty()) onStatus.accept("lock acquired");
         startRenewing();
     }
 
     /** Returns the current lock holder according to the master. */
     public Optional<String> holder() throws ServerCallException {
-        GetAdminLockStatusRequest question = GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
-        GetAdminLockStatusResponse status = masters.ask("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(question));
+        GetAdminLockStatusRequest request = GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
+        GetAdminLockStatusResponse status = masters.callLeader("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(request));
         if (!status.getIsLocked()) return Optional.empty();
         return Optional.of(status.getClientName() + (status.getMessage().isEmpty() ? "" : " (" + status.getMessage() + ")"));
     }
@@ -179,12 +179,12 @@ public final class AdminLock implements AutoCloseable {
             request.setMessage(message);
             if (lease != null) request.setPreviousToken(lease.token).setPreviousLockTime(lease.sinceEpochNanos);
         }
-        long askedNanos = ticker.nanos();
-        LeaseAdminTokenRequest asked = request.build();
-        LeaseAdminTokenResponse given = retryElsewhere
-                ? masters.ask("lock", CALL_TIMEOUT, stub -> stub.leaseAdminToken(asked))
-                : masters.askOnce("lock renewal", CALL_TIMEOUT, stub -> stub.leaseAdminToken(asked));
-        return new Lease(given.getToken(), given.getLockTsNs(), askedNanos);
+        long requestedNanos = ticker.nanos();
+        LeaseAdminTokenRequest built = request.build();
+        LeaseAdminTokenResponse granted = retryElsewhere
+                ? masters.callLeader("lock", CALL_TIMEOUT, stub -> stub.leaseAdminToken(built))
+                : masters.callLeaderOnce("lock renewal", CALL_TIMEOUT, stub -> stub.leaseAdminToken(built));
+        return new Lease(granted.getToken(), granted.getLockTsNs(), requestedNanos);
     }
 
     private synchronized void startRenewing() {
@@ -196,7 +196,7 @@ public final class AdminLock implements AutoCloseable {
         try {
             Duration wait = RENEW_AFTER;
             while (true) {
-                pause.of(wait);
+                pause.sleep(wait);
                 Lease now = current();
                 wait = now == null || renew(now, Duration.ZERO) ? RENEW_AFTER : RETRY_AFTER;
             }
@@ -212,27 +212,27 @@ public final class AdminLock implements AutoCloseable {
      * @param timeout how long to wait for that thread
      * @return false if no master responded
      */
-    private boolean renew(Lease before, Duration patience) throws InterruptedException {
-        if (!renewal.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) return true;
+    private boolean renew(Lease before, Duration timeout) throws InterruptedException {
+        if (!renewal.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) return true;
         try {
             if (current() != before) return true;
             try {
                 replace(before, request(false));
-                note("");
+                setProblem("");
                 return true;
             } catch (ServerCallException failed) {
                 LOG.debug("{}", failed.getMessage());
-                note(String.valueOf(failed.getMessage()));
-                boolean refused = ErrorCode.of(failed) == ErrorCode.LOCK_HELD;
-                if (refused) lose(before);
-                return refused;
+                setProblem(String.valueOf(failed.getMessage()));
+                boolean rejected = ErrorCode.of(failed) == ErrorCode.LOCK_HELD;
+                if (rejected) lose(before);
+                return rejected;
             }
         } finally {
             renewal.unlock();
         }
     }
 
-    private synchronized void note(String failure) {
+    private synchronized void setProblem(String failure) {
         problem = failure;
     }
 
@@ -247,7 +247,7 @@ public final class AdminLock implements AutoCloseable {
         }
         // Another shell may have changed the cluster in the meantime.
         lose(before);
-        giveBack(renewed);
+        releaseLease(renewed);
     }
 
     private synchronized void lose(Lease before) {
@@ -266,14 +266,14 @@ public final class AdminLock implements AutoCloseable {
             lost = false;
             message = "";
         }
-        if (held != null) giveBack(held);
+        if (held != null) releaseLease(held);
     }
 
-    private void giveBack(Lease held) throws ServerCallException {
+    private void releaseLease(Lease held) throws ServerCallException {
         if (!held.isValid(ticker.nanos())) return;
         ReleaseAdminTokenRequest request = ReleaseAdminTokenRequest.newBuilder()
                 .setLockName(NAME).setPreviousToken(held.token).setPreviousLockTime(held.sinceEpochNanos).build();
-        masters.askOnce("unlock", CALL_TIMEOUT, stub -> stub.releaseAdminToken(request));
+        masters.callLeaderOnce("unlock", CALL_TIMEOUT, stub -> stub.releaseAdminToken(request));
     }
 
     /** Stops renewals and waits for one in flight, whose new lease would otherwise replace the one being released. */
@@ -287,7 +287,7 @@ public final class AdminLock implements AutoCloseable {
         stopping.interrupt();
         try {
             stopping.join(CALL_TIMEOUT);
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CurrentFiler implements AutoCloseable {
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
-    private static final String EVERY_GROUP = "*";
+    private static final String ALL_GROUPS = "*";
 
     private final Optional<ServerAddress> given;
     private final MasterRpc masters;
@@ -56,7 +56,7 @@ public final class CurrentFiler implements AutoCloseable {
      */
     public FilerClient client() throws ServerCallException {
         if (client == null) {
-            requireNotSilent(address());
+            requireResponsive(address());
             client = connect(address());
         }
         return client;
@@ -75,7 +75,7 @@ public final class CurrentFiler implements AutoCloseable {
      *     connected filers
      */
     public List<ServerAddress> others(List<KnownNames> remembered) throws ServerCallException {
-        GetFilerConfigurationResponse own = filers.ask("configuration request", address(), MasterRpc.SHORT,
+        GetFilerConfigurationResponse own = filers.send("configuration request", address(), MasterRpc.SHORT,
                 stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         if (!remembered.isEmpty()) {
             // SeaweedFS filers do not report their store. They replicate from each other within a group, and no Kelp
@@ -87,19 +87,19 @@ public final class CurrentFiler implements AutoCloseable {
                     .map(filer -> ServerAddress.parse(filer.getAddress())).toList();
         }
         List<ServerAddress> same = ofGroup(own.getFilerGroup());
-        return ofGroup(EVERY_GROUP).stream().filter(filer -> same.stream().noneMatch(filer::isSameServer)).toList();
+        return ofGroup(ALL_GROUPS).stream().filter(filer -> same.stream().noneMatch(filer::isSameServer)).toList();
     }
 
-    private List<ServerAddress> ofGroup(String wanted) throws ServerCallException {
-        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(wanted).build();
-        return masters.ask("listing filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request)).getClusterNodesList().stream()
+    private List<ServerAddress> ofGroup(String groupName) throws ServerCallException {
+        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(groupName).build();
+        return masters.callLeader("listing filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request)).getClusterNodesList().stream()
                 .map(node -> ServerAddress.parse(node.getAddress())).toList();
     }
 
     /** Fails fast on an unresponsive filer. The client would wait a minute, since some requests are slow. */
-    private void requireNotSilent(ServerAddress filer) throws ServerCallException {
+    private void requireResponsive(ServerAddress filer) throws ServerCallException {
         try {
-            filers.ask("configuration request", filer, MasterRpc.SHORT,
+            filers.send("configuration request", filer, MasterRpc.SHORT,
                     stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         } catch (ServerCallException failed) {
             // A filer that is still starting refuses connections; the client retries for a while.
@@ -109,11 +109,11 @@ public final class CurrentFiler implements AutoCloseable {
 
     /** Returns the filer's address. */
     public ServerAddress address() throws ServerCallException {
-        if (address == null) address = given.isPresent() ? given.get() : known();
+        if (address == null) address = given.isPresent() ? given.get() : discover();
         return address;
     }
 
-    private ServerAddress known() throws ServerCallException {
+    private ServerAddress discover() throws ServerCallException {
         return ofGroup(group).stream().findFirst()
                 .orElseThrow(() -> new ServerCallException(
                         "no filer" + (group.isEmpty() ? "" : " in group " + group) + " is registered with the masters; start one (weed filer), or specify it with weed" + " shell -filer=host:port" + (group.isEmpty() ? ", or its group with -filerGroup" : ""),

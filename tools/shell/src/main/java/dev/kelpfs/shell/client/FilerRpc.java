@@ -23,13 +23,13 @@ public final class FilerRpc {
      * @param operation name of the request in error messages
      * @throws ServerCallException if the filer rejects the request or times out
      */
-    public <A> A ask(String what, ServerAddress filer, Duration longest, Function<SeaweedFilerBlockingStub, A> question)
+    public <A> A send(String operation, ServerAddress filer, Duration timeout, Function<SeaweedFilerBlockingStub, A> request)
             throws ServerCallException {
         try {
-            return question.apply(SeaweedFilerGrpc.newBlockingStub(channels.to(filer))
-                    .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS));
+            return request.apply(SeaweedFilerGrpc.newBlockingStub(channels.to(filer))
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of(what, "filer " + filer, failed);
+            throw ServerCallException.of(operation, "filer " + filer, failed);
         }
     }
 }

@@ -34,15 +34,15 @@ public final class MasterRpc {
     /** Timeout for calls in which the master drives work on volume servers. */
     public static final Duration LONG = Duration.ofHours(12);
 
-    private static final Duration QUESTION = Duration.ofSeconds(3);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     /** Timeout for repair changes; the master waits for a canceled repair to stop. */
-    private static final Duration CHANGE = Duration.ofSeconds(30);
-    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(500);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(500);
 
     private final List<ServerAddress> known;
     private final RpcChannels channels;
     private final Ticker ticker;
-    private final Sleeper pause;
+    private final Sleeper sleeper;
     private final Duration timeout;
 
     /** Written by any thread; a stale value costs one extra attempt. */
@@ -53,11 +53,11 @@ public final class MasterRpc {
      *
      * @param timeout how long to look for a leader
      */
-    public MasterRpc(List<ServerAddress> known, RpcChannels channels, Ticker ticker, Sleeper pause, Duration timeout) {
+    public MasterRpc(List<ServerAddress> known, RpcChannels channels, Ticker ticker, Sleeper sleeper, Duration timeout) {
         this.known = List.copyOf(known);
         this.channels = channels;
         this.ticker = ticker;
-        this.pause = pause;
+        this.sleeper = sleeper;
         this.timeout = timeout;
     }
 
@@ -68,7 +68,7 @@ public final class MasterRpc {
 
     /** Returns the current leader. */
     public ServerAddress leader() throws ServerCallException {
-        ask("leader lookup", SHORT, MasterRpc::configuration);
+        callLeader("leader lookup", SHORT, MasterRpc::configuration);
         ServerAddress found = leader;
         if (found == null) throw noLeader(null);
         return found;
@@ -81,18 +81,18 @@ public final class MasterRpc {
      * @param callTimeout timeout per attempt
      * @throws ServerCallException if the request is rejected or no leader is found
      */
-    public <A> A ask(String what, Duration longest, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
+    public <A> A callLeader(String operation, Duration callTimeout, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
         long startNanos = ticker.nanos();
         StatusRuntimeException last = null;
         while (true) {
             Optional<ServerAddress> found = find();
             if (found.isPresent()) {
                 try {
-                    if (longest.compareTo(SHORT) > 0) once(found.get(), SHORT, MasterRpc::configuration);
-                    return once(found.get(), longest, call);
+                    if (callTimeout.compareTo(SHORT) > 0) once(found.get(), SHORT, MasterRpc::configuration);
+                    return once(found.get(), callTimeout, call);
                 } catch (StatusRuntimeException failed) {
-                    boolean elsewhere = failed.getStatus().getCode() == Status.Code.UNAVAILABLE || NotLeader.is(failed.getStatus());
-                    if (!elsewhere) throw ServerCallException.of(what, "master " + found.get(), failed);
+                    boolean shouldFailOver = failed.getStatus().getCode() == Status.Code.UNAVAILABLE || NotLeader.is(failed.getStatus());
+                    if (!shouldFailOver) throw ServerCallException.of(operation, "master " + found.get(), failed);
                     last = failed;
                     leader = null;
                 }
@@ -103,23 +103,23 @@ public final class MasterRpc {
     }
 
     /** Sends a request to the leader once, without failing over. */
-    <A> A askOnce(String what, Duration longest, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
+    <A> A callLeaderOnce(String operation, Duration callTimeout, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
         ServerAddress master = find().orElseThrow(() -> noLeader(null));
         try {
-            return once(master, longest, call);
+            return once(master, callTimeout, call);
         } catch (StatusRuntimeException failed) {
             leader = null;
-            throw ServerCallException.of(what, "master " + master, failed);
+            throw ServerCallException.of(operation, "master " + master, failed);
         }
     }
 
     /** Sends a request to a specific master, leader or not. */
-    public <A> A callMaster(String what, ServerAddress master, Duration longest, Function<SeaweedBlockingStub, A> call)
+    public <A> A callMaster(String operation, ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call)
             throws ServerCallException {
         try {
-            return once(master, longest, call);
+            return once(master, callTimeout, call);
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of(what, "master " + master, failed);
+            throw ServerCallException.of(operation, "master " + master, failed);
         }
     }
 
@@ -130,7 +130,7 @@ public final class MasterRpc {
     public Optional<ClusterHealth> health(ServerAddress master) throws ServerCallException {
         try {
             return Optional.of(MastersGrpc.newBlockingStub(channels.to(master))
-                    .withDeadlineAfter(QUESTION.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance()));
+                    .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance()));
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
             throw ServerCallException.of("health check", "master " + master, failed);
@@ -184,7 +184,7 @@ public final class MasterRpc {
     public String changeRepairs(ChangeRepairsRequest request) throws ServerCallException {
         ServerAddress master = leader();
         try {
-            return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(CHANGE.toMillis(), TimeUnit.MILLISECONDS)
+            return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(CHANGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .changeRepairs(request).getResult();
         } catch (StatusRuntimeException failed) {
             throw ServerCallException.of("changing the repair settings", "master " + master, failed);
@@ -203,9 +203,9 @@ public final class MasterRpc {
         }
     }
 
-    private <A> A once(ServerAddress master, Duration longest, Function<SeaweedBlockingStub, A> call) {
+    private <A> A once(ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call) {
         return call.apply(SeaweedGrpc.newBlockingStub(channels.to(master))
-                .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS));
+                .withDeadlineAfter(callTimeout.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     private static GetMasterConfigurationResponse configuration(SeaweedBlockingStub stub) {
@@ -222,17 +222,17 @@ public final class MasterRpc {
         if (before != null) return Optional.of(before);
         for (ServerAddress master : known) {
             try {
-                String named = once(master, QUESTION, MasterRpc::configuration).getLeader();
-                if (named.isEmpty()) continue;
+                String advertised = once(master, PROBE_TIMEOUT, MasterRpc::configuration).getLeader();
+                if (advertised.isEmpty()) continue;
                 // If the leader advertises a different host name than the configured one, use the configured one.
-                ServerAddress found = ServerAddress.parse(named);
+                ServerAddress found = ServerAddress.parse(advertised);
                 boolean only = known.size() == 1 && found.httpPort() == master.httpPort();
                 leader = only ? master : found;
                 return Optional.of(only ? master : found);
             } catch (StatusRuntimeException failed) {
                 Status.Code code = failed.getStatus().getCode();
-                boolean isRefused = code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
-                if (isRefused) throw ServerCallException.of("leader lookup", "master " + master, failed);
+                boolean isDenied = code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
+                if (isDenied) throw ServerCallException.of("leader lookup", "master " + master, failed);
             } catch (IllegalArgumentException next) {
                 // Another master may know the leader.
             }
@@ -247,7 +247,7 @@ public final class MasterRpc {
 
     private void sleep() throws ServerCallException {
         try {
-            pause.of(BETWEEN_ROUNDS);
+            sleeper.sleep(RETRY_BACKOFF);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new ServerCallException("interrupted", Status.Code.CANCELLED, stopped);

@@ -21,15 +21,15 @@ public final class ServerCallException extends Exception {
      *
      * @param server description of the server, for the message
      */
-    public static ServerCallException of(String what, String who, StatusRuntimeException failed) {
+    public static ServerCallException of(String operation, String server, StatusRuntimeException failed) {
         Status status = failed.getStatus();
-        String said = switch (status.getCode()) {
+        String reason = switch (status.getCode()) {
             case UNAVAILABLE -> "server unreachable (" + GrpcStatusText.of(status) + "); check that it is running and reachable";
             case DEADLINE_EXCEEDED -> "request timed out";
             case UNIMPLEMENTED -> "the server does not support this call";
             default -> description(status);
         };
-        return new ServerCallException(what + " failed on " + who + ": " + said, status.getCode(), failed);
+        return new ServerCallException(operation + " failed on " + server + ": " + reason, status.getCode(), failed);
     }
 
     private static String description(Status status) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 @FunctionalInterface
 public interface Sleeper {
     /** Blocks for the given duration. */
-    void of(Duration time) throws InterruptedException;
+    void sleep(Duration time) throws InterruptedException;
 
     /** Returns a sleeper that really sleeps. */
     static Sleeper sleeping() {

@@ -25,20 +25,20 @@ public final class VolumeServerRpc {
      * @param operation name of the request in error messages
      * @throws ServerCallException if the server rejects the request or times out
      */
-    public <A> A ask(
-            String what, ServerAddress server, Duration longest, Function<VolumeServerBlockingStub, A> call)
+    public <A> A send(
+            String operation, ServerAddress server, Duration timeout, Function<VolumeServerBlockingStub, A> call)
             throws ServerCallException {
         try {
             ManagedChannel channel = channels.to(server);
-            if (longest.compareTo(MasterRpc.SHORT) > 0) {
+            if (timeout.compareTo(MasterRpc.SHORT) > 0) {
                 VolumeServerGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
                         .volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance());
             }
             return call.apply(VolumeServerGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS));
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of(what, "volume server " + server, failed);
+            throw ServerCallException.of(operation, "volume server " + server, failed);
         }
     }
 }

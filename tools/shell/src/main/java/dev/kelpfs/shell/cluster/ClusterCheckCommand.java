@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The {@code cluster.check} command. */
 public final class ClusterCheckCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
+    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
     /** Disk type that filers write their logs to. */
     private static final String LOG_DISKS = "hdd";
 
@@ -32,7 +32,7 @@ public final class ClusterCheckCommand implements ShellCommand {
      * @param problems all problems except failed pings
      */
     record Findings(
-            List<String> filers, List<String> volumeServers, List<DownServer> down, List<AwayFiler> filersAway, List<String> problems,
+            List<String> filers, List<String> volumeServers, List<DownServer> down, List<OfflineFiler> filersAway, List<String> problems,
             List<PingCheck> pings) {}
 
     @Override
@@ -61,12 +61,12 @@ public final class ClusterCheckCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         ShellSession session = run.session();
         ClusterTopology topology;
         try {
-            topology = ClusterTopology.ask(session.masters());
+            topology = ClusterTopology.fetch(session.masters());
         } catch (ServerCallException failed) {
             if (failed.code() != Status.Code.UNAVAILABLE) throw failed;
             printWithoutLeader(run, json, failed);
@@ -75,7 +75,7 @@ public final class ClusterCheckCommand implements ShellCommand {
         List<String> filers = Members.of(session.masters(), ServerKind.FILER.wireName(), session.filerGroup()).stream()
                 .map(Members.Member::address).toList();
         List<String> servers = topology.nodes().map(NodeView::address).toList();
-        Health health = Health.ask(session.masters());
+        Health health = Health.fetch(session.masters());
         List<String> problems = new ArrayList<>(problems(topology, !filers.isEmpty()));
         problems.addAll(health.problems());
         if (!json) {
@@ -102,7 +102,7 @@ public final class ClusterCheckCommand implements ShellCommand {
     /** Prints what each configured master is waiting for when there is no leader. */
     private static void printWithoutLeader(CommandRun run, boolean json, ServerCallException failed) {
         MasterRpc masters = run.session().masters();
-        List<String> problems = Health.ask(masters, masters.known()).problems();
+        List<String> problems = Health.fetch(masters, masters.known()).problems();
         if (json) {
             List<String> all = Stream.concat(Stream.of(String.valueOf(failed.getMessage())), problems.stream()).toList();
             run.json(new Findings(List.of(), List.of(), List.of(), List.of(), all, List.of()));

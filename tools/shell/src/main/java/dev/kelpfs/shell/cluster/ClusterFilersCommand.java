@@ -17,25 +17,25 @@ import java.util.List;
 public final class ClusterFilersCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("compare", "", "compare the metadata of all filers under this directory"),
-            Flag.text("forget", "", "evict this filer, by address or signature: other filers stop waiting for it, and it cannot" + " rejoin with stale metadata"), CommandRun.FORM));
-    private static final int MOST_DIFFERENCES = 100;
+            Flag.text("forget", "", "evict this filer, by address or signature: other filers stop waiting for it, and it cannot" + " rejoin with stale metadata"), CommandRun.FORMAT));
+    private static final int MAX_DIFFERENCES = 100;
     private static final long MILLIS_PER_SECOND = 1000;
     /** A filer that is in sync reports so every second. */
-    private static final long IN_STEP_MILLIS = 3 * MILLIS_PER_SECOND;
+    private static final long MAX_LAG_MILLIS = 3 * MILLIS_PER_SECOND;
 
     /**
      * Replication status with respect to one peer.
      *
      * @param behindMillis replication lag; -1 if it has never caught up
      */
-    record Following(String filer, long behindMillis, long applied, String problem) {}
+    record PeerStatus(String filer, long behindMillis, long applied, String problem) {}
 
     /**
      * Replication status of one filer.
      *
      * @param error why it did not respond; empty if it did
      */
-    record Filer(String address, List<Following> follows, String error) {}
+    record Filer(String address, List<PeerStatus> follows, String error) {}
 
     record Compared(String filer, String other, List<Difference> differences) {}
 
@@ -67,17 +67,17 @@ public final class ClusterFilersCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         FilerReplication replication = new FilerReplication(run.session().channels());
         List<Filer> filers = new ArrayList<>();
         for (Members.Member member : Members.of(run.session().masters(), ServerKind.FILER.wireName(), run.session().filerGroup())) {
-            filers.add(ask(replication, member.address()));
+            filers.add(fetchStatus(replication, member.address()));
         }
         List<Compared> compared = new ArrayList<>();
-        String forgotten = run.flags().text("forget");
-        if (!forgotten.isEmpty()) {
-            forget(run, replication, filers, forgotten);
+        String evicted = run.flags().text("forget");
+        if (!evicted.isEmpty()) {
+            forget(run, replication, filers, evicted);
             return;
         }
         String directory = run.flags().text("compare");
@@ -85,61 +85,61 @@ public final class ClusterFilersCommand implements ShellCommand {
             String first = filers.getFirst().address();
             String other = filers.get(i).address();
             compared.add(new Compared(first, other,
-                    replication.compare(ServerAddress.parse(first), ServerAddress.parse(other), directory, MOST_DIFFERENCES)));
+                    replication.compare(ServerAddress.parse(first), ServerAddress.parse(other), directory, MAX_DIFFERENCES)));
         }
         if (json) run.json(new Filers(filers, compared));
         else print(run, filers, compared);
-        if (filers.stream().anyMatch(filer -> !filer.error().isEmpty() || filer.follows().stream().anyMatch(each -> !isInStep(each)))) {
+        if (filers.stream().anyMatch(filer -> !filer.error().isEmpty() || filer.follows().stream().anyMatch(each -> !isInSync(each)))) {
             throw new CommandException("not all filers are in sync");
         }
         if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty())) throw new CommandException("the filers' metadata differs");
     }
 
-    private static void forget(CommandRun run, FilerReplication replication, List<Filer> filers, String forgotten)
+    private static void forget(CommandRun run, FilerReplication replication, List<Filer> filers, String evicted)
             throws CommandException, ServerCallException {
-        if (filers.isEmpty()) throw new CommandException("cannot evict " + forgotten + ": no filer is available");
+        if (filers.isEmpty()) throw new CommandException("cannot evict " + evicted + ": no filer is available");
         boolean isKnown = false;
         for (Filer filer : filers) {
             try {
-                replication.forget(ServerAddress.parse(filer.address()), forgotten);
-                run.out().println(filer.address() + " evicted filer " + forgotten);
+                replication.forget(ServerAddress.parse(filer.address()), evicted);
+                run.out().println(filer.address() + " evicted filer " + evicted);
                 isKnown = true;
-            } catch (ServerCallException refused) {
+            } catch (ServerCallException rejected) {
                 // A filer that joined later never knew it, and an earlier attempt may have reached only some filers.
-                if (refused.code() != Status.Code.NOT_FOUND) throw refused;
+                if (rejected.code() != Status.Code.NOT_FOUND) throw rejected;
             }
         }
         try {
             // The masters track it too, to protect its data.
-            run.session().masters().forgetFiler(forgotten);
+            run.session().masters().forgetFiler(evicted);
             isKnown = true;
         } catch (ServerCallException unknown) {
             // SeaweedFS masters do not track filers.
             if (unknown.code() != Status.Code.FAILED_PRECONDITION && unknown.code() != Status.Code.UNIMPLEMENTED) throw unknown;
         }
-        if (!isKnown) throw new CommandException("unknown filer " + forgotten + "; it may already have been evicted");
+        if (!isKnown) throw new CommandException("unknown filer " + evicted + "; it may already have been evicted");
     }
 
-    private static Filer ask(FilerReplication replication, String address) {
+    private static Filer fetchStatus(FilerReplication replication, String address) {
         try {
-            List<Following> follows = new ArrayList<>();
+            List<PeerStatus> follows = new ArrayList<>();
             for (FollowedFiler other : replication.status(ServerAddress.parse(address)).getFollowedList()) {
-                follows.add(new Following(other.getAddress(), other.getBehindMillis(), other.getApplied(), other.getProblem()));
+                follows.add(new PeerStatus(other.getAddress(), other.getBehindMillis(), other.getApplied(), other.getProblem()));
             }
             return new Filer(address, follows, "");
-        } catch (ServerCallException silent) {
-            return new Filer(address, List.of(), String.valueOf(silent.getMessage()));
+        } catch (ServerCallException unreachable) {
+            return new Filer(address, List.of(), String.valueOf(unreachable.getMessage()));
         }
     }
 
-    private static boolean isInStep(Following other) {
-        return other.problem().isEmpty() && other.behindMillis() >= 0 && other.behindMillis() <= IN_STEP_MILLIS;
+    private static boolean isInSync(PeerStatus other) {
+        return other.problem().isEmpty() && other.behindMillis() >= 0 && other.behindMillis() <= MAX_LAG_MILLIS;
     }
 
     private static void print(CommandRun run, List<Filer> filers, List<Compared> compared) {
         for (Filer filer : filers) {
             run.out().println(filer.address() + (filer.error().isEmpty() ? "" : ": " + filer.error()));
-            for (Following other : filer.follows()) run.out().println("  replicating from " + other.filer() + ": " + state(other));
+            for (PeerStatus other : filer.follows()) run.out().println("  replicating from " + other.filer() + ": " + state(other));
         }
         for (Compared pair : compared) {
             run.out().println(pair.filer() + " and " + pair.other() + (pair.differences().isEmpty() ? " are identical" : " differ:"));
@@ -149,8 +149,8 @@ public final class ClusterFilersCommand implements ShellCommand {
         }
     }
 
-    private static String state(Following other) {
-        String state = isInStep(other) ? "in sync" : other.behindMillis() < 0 ? "initial sync in progress"
+    private static String state(PeerStatus other) {
+        String state = isInSync(other) ? "in sync" : other.behindMillis() < 0 ? "initial sync in progress"
                 : other.behindMillis() / MILLIS_PER_SECOND + " s behind";
         return state + ", " + other.applied() + " changes applied" + (other.problem().isEmpty() ? "" : "; " + other.problem());
     }

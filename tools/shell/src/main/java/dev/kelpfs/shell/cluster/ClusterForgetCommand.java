@@ -46,7 +46,7 @@ public final class ClusterForgetCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         String filer = run.flags().text("filer");
         if (!filer.isEmpty()) {
             if (run.flags().isGiven("node")) throw new CommandException("-node and -filer are mutually exclusive");

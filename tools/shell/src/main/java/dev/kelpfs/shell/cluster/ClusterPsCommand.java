@@ -26,7 +26,7 @@ import java.util.Map;
 public final class ClusterPsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("flags", false, "also show each server's startup flags; text output lists only non-default flags"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     /**
      * A volume server.
@@ -44,7 +44,7 @@ public final class ClusterPsCommand implements ShellCommand {
      */
     record Processes(
             List<String> masters, String leader, List<Member> brokers, List<Member> s3, List<Member> filers,
-            List<Server> volumeServers, List<DownServer> down, List<AwayFiler> filersAway, List<ServerFlags> flags) {}
+            List<Server> volumeServers, List<DownServer> down, List<OfflineFiler> filersAway, List<ServerFlags> flags) {}
 
     @Override
     public String name() {
@@ -68,13 +68,13 @@ public final class ClusterPsCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         MasterRpc masters = run.session().masters();
         String group = run.session().filerGroup();
-        ClusterTopology topology = ClusterTopology.ask(masters);
+        ClusterTopology topology = ClusterTopology.fetch(masters);
         ServerAddress leader = masters.leader();
-        Health health = Health.ask(masters, List.of(leader));
+        Health health = Health.fetch(masters, List.of(leader));
         List<ServerFlags> flags = run.flags().isOn("flags") ? flags(run, topology) : List.of();
         Processes processes = new Processes(
                 Members.masters(masters).stream().map(ServerAddress::toString).toList(), leader.toString(),
@@ -90,7 +90,7 @@ public final class ClusterPsCommand implements ShellCommand {
 
     private static List<ServerFlags> flags(CommandRun run, ClusterTopology topology) throws ServerCallException {
         return Members.allServers(run.session().masters(), topology, run.session().filerGroup()).stream()
-                .map(server -> ServerFlags.ask(run.session().channels(), server)).toList();
+                .map(server -> ServerFlags.fetch(run.session().channels(), server)).toList();
     }
 
     private static void printFlags(List<ServerFlags> servers, PrintStream out) {
@@ -121,11 +121,11 @@ public final class ClusterPsCommand implements ShellCommand {
     private static Server server(CommandRun run, String center, String rack, NodeView node) {
         if (node.server().isEmpty()) return new Server(center, rack, node.address(), "", "invalid address");
         try {
-            String version = run.session().volumeServers().ask("status request", node.server().get(), MasterRpc.SHORT,
+            String version = run.session().volumeServers().send("status request", node.server().get(), MasterRpc.SHORT,
                     stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())).getVersion();
             return new Server(center, rack, node.address(), version, "");
-        } catch (ServerCallException silent) {
-            return new Server(center, rack, node.address(), "", String.valueOf(silent.getMessage()));
+        } catch (ServerCallException unreachable) {
+            return new Server(center, rack, node.address(), "", String.valueOf(unreachable.getMessage()));
         }
     }
 
@@ -148,11 +148,11 @@ public final class ClusterPsCommand implements ShellCommand {
                                 + (server.error().isEmpty() ? server.version() : "(" + server.error() + ")")));
             }
         }
-        printAway("offline volume servers", processes.down(), out);
-        printAway("offline filers", processes.filersAway(), out);
+        printOffline("offline volume servers", processes.down(), out);
+        printOffline("offline filers", processes.filersAway(), out);
     }
 
-    private static void printAway(String title, List<?> servers, PrintStream out) {
+    private static void printOffline(String title, List<?> servers, PrintStream out) {
         if (servers.isEmpty()) return;
         out.println("* " + title + " " + servers.size());
         servers.forEach(server -> out.println("  * " + server));

@@ -21,7 +21,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
     public static final Set<String> CHANGES = Set.of("pause", "resume", "first", "cancel", "MBps");
 
     private static final int MEBI_SHIFT = 20;
-    private static final long MOST_MEBIBYTES = 1 << 20;
+    private static final long MAX_MEBIBYTES = 1 << 20;
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("pause", false, "start no new repairs until -resume; running repairs continue to completion"),
             Flag.toggle("resume", false, "resume repairs"),
@@ -29,7 +29,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
             Flag.unsigned("cancel", 0, "id of a volume whose running or pending repair should be canceled"),
             Flag.duration("for", "1h", "with -cancel: how long to postpone the repair"),
             Flag.integer("MBps", -1, "rate limit in MiB/s per replica copy (a server receives one at a time);" + " 0 uses the masters' -repairMBps, -1 leaves it unchanged"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     /**
      * The state of the automatic repairs.
@@ -72,7 +72,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         long changes = run.flags().changed().stream().filter(flag -> CHANGES.contains(flag.name())).count();
         if (changes > 1) throw new CommandException("specify only one of -pause, -resume, -first, -cancel and -MBps");
@@ -80,7 +80,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
             run.out().println(run.session().masters().changeRepairs(request(run)));
             return;
         }
-        Health health = Health.ask(run.session().masters(), List.of(run.session().masters().leader()));
+        Health health = Health.fetch(run.session().masters(), List.of(run.session().masters().leader()));
         if (health.repairs().isEmpty()) throw new CommandException("the leader is a SeaweedFS master, which has no automatic repair");
         if (json) run.json(repairs(health));
         else print(health, run.out());
@@ -95,7 +95,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
                     .setSeconds(Math.clamp(run.flags().duration("for").toSeconds(), 0, Integer.MAX_VALUE))).build();
         }
         long speed = run.flags().integer("MBps");
-        if (speed < 0 || speed > MOST_MEBIBYTES) throw new CommandException("-MBps must be between 0 and " + MOST_MEBIBYTES + ", got " + speed);
+        if (speed < 0 || speed > MAX_MEBIBYTES) throw new CommandException("-MBps must be between 0 and " + MAX_MEBIBYTES + ", got " + speed);
         return request.setBytesPerSecond(speed << MEBI_SHIFT).build();
     }
 
@@ -106,10 +106,10 @@ public final class ClusterRepairsCommand implements ShellCommand {
     }
 
     private static Repairs repairs(Health health) {
-        RepairInstructions told = health.instructions();
+        RepairInstructions instructions = health.instructions();
         List<AutomaticRepair> kinds = health.repairs();
-        return new Repairs(told.getPausedEpochSeconds() == 0 ? "" : Instant.ofEpochSecond(told.getPausedEpochSeconds()).toString(),
-                told.getPausedBy(), told.getBytesPerSecond(), kinds.stream().mapToLong(AutomaticRepair::getWaiting).sum(),
+        return new Repairs(instructions.getPausedEpochSeconds() == 0 ? "" : Instant.ofEpochSecond(instructions.getPausedEpochSeconds()).toString(),
+                instructions.getPausedBy(), instructions.getBytesPerSecond(), kinds.stream().mapToLong(AutomaticRepair::getWaiting).sum(),
                 kinds.stream().mapToLong(AutomaticRepair::getWaitingBytes).sum(), held(kinds),
                 kinds.stream().flatMap(kind -> kind.getStuckList().stream()).toList(),
                 kinds.stream().flatMap(kind -> kind.getRepairsList().stream()).map(RepairRow::of).toList());

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The {@code cluster.status} command. */
 public final class ClusterStatusCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
+    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
     private static final double MIB = 1 << 20;
 
     @Override
@@ -50,10 +50,10 @@ public final class ClusterStatusCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         MasterRpc masters = run.session().masters();
-        Status status = status(ClusterTopology.ask(masters), run.session().lock().holder().orElse(""));
+        Status status = status(ClusterTopology.fetch(masters), run.session().lock().holder().orElse(""));
         if (json) {
             run.json(status);
             return;
@@ -66,14 +66,14 @@ public final class ClusterStatusCommand implements ShellCommand {
 
     private static Status status(ClusterTopology topology, String lockedBy) {
         List<VolumeRow> copies = topology.volumes().toList();
-        List<EcRow> coded = topology.ecVolumes().toList();
+        List<EcRow> ecVolumes = topology.ecVolumes().toList();
         return new Status(lockedBy, topology.dataCenters().size(),
                 topology.dataCenters().stream().mapToLong(center -> center.racks().size()).sum(), topology.nodes().count(),
                 copies.stream().map(VolumeRow::id).distinct().count(), copies.size(), copies.stream().filter(VolumeRow::readOnly).count(),
                 topology.usage().stream().mapToLong(DiskUsage::maxVolumes).sum(), copies.stream().mapToLong(VolumeRow::size).sum(),
-                copies.stream().mapToLong(copy -> Math.max(0, copy.fileCount() - copy.deleteCount())).sum(),
-                coded.stream().map(EcRow::id).distinct().count(), coded.stream().mapToLong(row -> row.shards().size()).sum(),
-                coded.stream().mapToLong(EcRow::totalSize).sum());
+                copies.stream().mapToLong(replica -> Math.max(0, replica.fileCount() - replica.deleteCount())).sum(),
+                ecVolumes.stream().map(EcRow::id).distinct().count(), ecVolumes.stream().mapToLong(row -> row.shards().size()).sum(),
+                ecVolumes.stream().mapToLong(EcRow::totalSize).sum());
     }
 
     private static String size(long bytes) {

@@ -39,13 +39,13 @@ final class FilerReplication {
         }
     }
 
-    void forget(ServerAddress filer, String forgotten) throws ServerCallException {
+    void forget(ServerAddress filer, String evicted) throws ServerCallException {
         try {
             FilerReplicationGrpc.newBlockingStub(channels.to(filer))
                     .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
-                    .forget(ForgetFilerRequest.newBuilder().setFiler(forgotten).build());
+                    .forget(ForgetFilerRequest.newBuilder().setFiler(evicted).build());
         } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("evicting filer " + forgotten, "filer " + filer, failed);
+            throw ServerCallException.of("evicting filer " + evicted, "filer " + filer, failed);
         }
     }
 
@@ -62,11 +62,11 @@ final class FilerReplication {
      *
      * @param limit maximum number of differences to return
      */
-    List<Difference> compare(ServerAddress one, ServerAddress other, String directory, int most) throws ServerCallException {
+    List<Difference> compare(ServerAddress one, ServerAddress other, String directory, int limit) throws ServerCallException {
         List<Difference> found = new ArrayList<>();
         Digests left = new Digests(one, directory);
         Digests right = new Digests(other, directory);
-        while (found.size() < most && (left.next.isPresent() || right.next.isPresent())) {
+        while (found.size() < limit && (left.next.isPresent() || right.next.isPresent())) {
             int order = left.next.isEmpty() ? 1 : right.next.isEmpty() ? -1
                     : Arrays.compareUnsigned(sortKey(left.next.get()), sortKey(right.next.get()));
             if (order < 0) {

@@ -29,10 +29,10 @@ import java.util.stream.Collectors;
  * @param versions versions of the masters that reported one, keyed by HTTP address
  */
 public record Health(
-        List<DownServer> down, List<AwayFiler> filers, List<String> problems, List<AutomaticRepair> repairs,
+        List<DownServer> down, List<OfflineFiler> filers, List<String> problems, List<AutomaticRepair> repairs,
         RepairInstructions instructions, Map<String, String> versions) {
     /** A lag of a few entries is normal under load; an idle master never falls this far behind. */
-    private static final long MANY_ENTRIES = 1000;
+    private static final long LAG_THRESHOLD_ENTRIES = 1000;
     private static final double MILLIS_PER_SECOND = 1e3;
 
     /**
@@ -57,48 +57,48 @@ public record Health(
      *
      * @param unreachable the error message for each master that did not respond
      */
-    record Responses(Map<ServerAddress, ClusterHealth> said, Map<ServerAddress, String> silent) {
+    record Responses(Map<ServerAddress, ClusterHealth> reports, Map<ServerAddress, String> unreachable) {
         Optional<ClusterHealth> leader() {
-            return said.values().stream().filter(ClusterHealth::getLeads).findFirst();
+            return reports.values().stream().filter(ClusterHealth::getLeads).findFirst();
         }
     }
 
     /** Queries all cluster masters, plus the configured ones. */
-    public static Health ask(MasterRpc masters) throws ServerCallException {
-        return ask(masters, Members.withGivenMasters(masters));
+    public static Health fetch(MasterRpc masters) throws ServerCallException {
+        return fetch(masters, Members.withGivenMasters(masters));
     }
 
-    static Health ask(MasterRpc masters, List<ServerAddress> all) {
-        Map<ServerAddress, ClusterHealth> said = new LinkedHashMap<>();
-        Map<ServerAddress, String> silent = new LinkedHashMap<>();
+    static Health fetch(MasterRpc masters, List<ServerAddress> all) {
+        Map<ServerAddress, ClusterHealth> reports = new LinkedHashMap<>();
+        Map<ServerAddress, String> unreachable = new LinkedHashMap<>();
         for (ServerAddress master : all) {
             try {
-                masters.health(master).ifPresent(health -> said.put(master, health));
+                masters.health(master).ifPresent(health -> reports.put(master, health));
             } catch (ServerCallException failed) {
-                silent.put(master, String.valueOf(failed.getMessage()));
+                unreachable.put(master, String.valueOf(failed.getMessage()));
             }
         }
-        return of(new Responses(said, silent));
+        return of(new Responses(reports, unreachable));
     }
 
     /** Derives the cluster health from the responses. Has no side effects. */
-    static Health of(Responses answers) {
+    static Health of(Responses responses) {
         List<String> problems = new ArrayList<>();
-        problems.addAll(answers.silent.values());
-        answers.said.forEach((master, health) -> {
+        problems.addAll(responses.unreachable.values());
+        responses.reports.forEach((master, health) -> {
             if (!health.getWaitsFor().isEmpty()) problems.add("master " + master.http() + " is waiting for " + health.getWaitsFor());
             if (!health.getFailure().isEmpty()) problems.add("master " + master.http() + ": " + health.getFailure());
         });
-        Map<String, String> versions = answers.said.entrySet().stream().filter(said -> !said.getValue().getVersion().isEmpty())
-                .collect(Collectors.toMap(said -> said.getKey().http(), said -> said.getValue().getVersion(), (one, _) -> one));
-        Optional<ClusterHealth> leader = answers.leader();
+        Map<String, String> versions = responses.reports.entrySet().stream().filter(reports -> !reports.getValue().getVersion().isEmpty())
+                .collect(Collectors.toMap(reports -> reports.getKey().http(), reports -> reports.getValue().getVersion(), (one, _) -> one));
+        Optional<ClusterHealth> leader = responses.leader();
         if (leader.isEmpty()) {
             return new Health(
                     List.of(), List.of(), List.copyOf(problems), List.of(), RepairInstructions.getDefaultInstance(), versions);
         }
         ClusterHealth known = leader.get();
-        pause(known.getRepairInstructions()).ifPresent(problems::add);
-        known.getMastersList().forEach(master -> addProblems(master, answers, problems));
+        pauseWarning(known.getRepairInstructions()).ifPresent(problems::add);
+        known.getMastersList().forEach(master -> addProblems(master, responses, problems));
         List<DownServer> down = known.getDownList().stream().map(DownServer::of).toList();
         down.forEach(server -> problems.add("volume server " + server + "; restart it, or check its host and network; if it is permanently gone, run cluster.forget -node=" + server.server()));
         int more = known.getDownInAll() - down.size();
@@ -107,14 +107,14 @@ public record Health(
         known.getConflictsList().forEach(conflict -> problems.add(
                 conflict + ": the volume is read-only; keep the correct replica and delete the other (volume.delete" + " -keepFiles=false -node -volumeId)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
-        List<AwayFiler> filers = AwayFiler.of(known.getFilersList());
+        List<OfflineFiler> filers = OfflineFiler.of(known.getFilersList());
         // Right after a leader change, filers are merely reconnecting.
         filers.stream().filter(filer -> !filer.since().isEmpty()).forEach(filer -> problems.add(filer + "; restart it, or if it is permanently gone, run cluster.forget -filer=" + filer.filer() + ". Until then, data that its files may reference is not deleted"));
         return new Health(down, filers, List.copyOf(problems), known.getRepairsList(), known.getRepairInstructions(), versions);
     }
 
     /** Returns the warning that an administrator has paused repairs, or empty if they are not paused. */
-    private static Optional<String> pause(RepairInstructions instructions) {
+    private static Optional<String> pauseWarning(RepairInstructions instructions) {
         if (instructions.getPausedEpochSeconds() == 0) return Optional.empty();
         return Optional.of("repairs have been paused since " + Instant.ofEpochSecond(instructions.getPausedEpochSeconds()) + " by " + instructions.getPausedBy() + "; missing replicas are not being recreated, so another disk failure may cause data loss;" + " run cluster.repairs -resume");
     }
@@ -125,21 +125,21 @@ public record Health(
         return "volume server " + server.getServer() + " has been missing " + (server.getVolumesInAll() == 1 ? "volume " : "volumes ") + named + (more > 0 ? " and " + more + " more" : "") + " since " + Instant.ofEpochSecond(server.getSinceEpochSeconds()) + "; they were not deleted and have no other replicas;" + " mount their disk and restart the server, or if they are permanently lost, run cluster.forget" + " -missing -node=" + server.getServer();
     }
 
-    private static void addProblems(MasterHealth master, Responses answers, List<String> problems) {
+    private static void addProblems(MasterHealth master, Responses responses, List<String> problems) {
         ServerAddress address = ServerAddress.parse(master.getAddress());
-        boolean named = answers.silent.keySet().stream().anyMatch(address::isSameServer);
-        String who = "master " + address.http();
+        boolean named = responses.unreachable.keySet().stream().anyMatch(address::isSameServer);
+        String label = "master " + address.http();
         String silence = String.format(Locale.ROOT, "%.1f s", master.getSilentMillis() / MILLIS_PER_SECOND);
         switch (master.getPulse()) {
             case PULSE_SILENT -> {
-                if (!named) problems.add(who + " has not responded to the leader for " + silence + "; check that it is running and that the leader can reach its gRPC port");
+                if (!named) problems.add(label + " has not responded to the leader for " + silence + "; check that it is running and that the leader can reach its gRPC port");
             }
             case PULSE_LATE -> {
-                if (!named) problems.add(who + " has not responded to the leader for " + silence + "; check again shortly, and if this persists, check its host and network");
+                if (!named) problems.add(label + " has not responded to the leader for " + silence + "; check again shortly, and if this persists, check its host and network");
             }
             default -> {
-                if (master.getEntriesBehind() >= MANY_ENTRIES) {
-                    problems.add(who + " is " + master.getEntriesBehind() + " entries behind the leader; if the lag grows, check its disk and network");
+                if (master.getEntriesBehind() >= LAG_THRESHOLD_ENTRIES) {
+                    problems.add(label + " is " + master.getEntriesBehind() + " entries behind the leader; if the lag grows, check its disk and network");
                 }
             }
         }

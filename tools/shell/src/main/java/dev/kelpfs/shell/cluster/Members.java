@@ -40,7 +40,7 @@ public final class Members {
     public static List<Member> of(MasterRpc masters, String type, String filerGroup) throws ServerCallException {
         ListClusterNodesRequest request =
                 ListClusterNodesRequest.newBuilder().setClientType(type).setFilerGroup(filerGroup).build();
-        return masters.ask("listing " + type + " nodes", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
+        return masters.callLeader("listing " + type + " nodes", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
                 .getClusterNodesList().stream().map(Member::of).toList();
     }
 
@@ -60,7 +60,7 @@ public final class Members {
         ServerAddress leader = masters.leader();
         List<ServerAddress> found = new ArrayList<>(List.of(leader));
         try {
-            masters.ask("listing masters", MasterRpc.SHORT,
+            masters.callLeader("listing masters", MasterRpc.SHORT,
                             stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                     // The id contains the HTTP port; the address has only the gRPC port.
                     .getClusterServersList().forEach(server -> add(found, server.getId()));

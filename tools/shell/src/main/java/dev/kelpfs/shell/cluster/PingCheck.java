@@ -32,8 +32,8 @@ record PingCheck(
 
     @Override
     public String toString() {
-        String target = fromKind == toKind ? to : toKind.words() + " " + to;
-        return "checking " + fromKind.words() + " " + from + " to " + target + " ... " + (isOk()
+        String target = fromKind == toKind ? to : toKind.displayName() + " " + to;
+        return "checking " + fromKind.displayName() + " " + from + " to " + target + " ... " + (isOk()
                 ? String.format(Locale.ROOT, "ok round trip %.3fms clock delta %.3fms", roundTripNanos / NANOS_PER_MILLI,
                         clockDeltaNanos / NANOS_PER_MILLI)
                 : error);

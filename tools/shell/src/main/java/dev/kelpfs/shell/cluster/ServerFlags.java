@@ -19,18 +19,18 @@ import java.util.List;
  */
 public record ServerFlags(
         String server, String process, String command, String version, List<ProcessFlags.Value> flags, String error) {
-    private static final Duration LONGEST = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Fetches a server's flags, waiting at most a few seconds. */
-    public static ServerFlags ask(RpcChannels channels, ServerAddress server) {
+    public static ServerFlags fetch(RpcChannels channels, ServerAddress server) {
         try {
-            ProcessFlags told = ProcessFlags.ask(channels.to(server), LONGEST);
-            return new ServerFlags(server.http(), told.process(), told.command(), told.version(), told.values(), "");
+            ProcessFlags reported = ProcessFlags.fetch(channels.to(server), TIMEOUT);
+            return new ServerFlags(server.http(), reported.process(), reported.command(), reported.version(), reported.values(), "");
         } catch (StatusRuntimeException failed) {
             return unknown(server, failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? "the server does not report its flags; it runs SeaweedFS or an older release" : GrpcStatusText.of(failed.getStatus()));
-        } catch (IllegalArgumentException unreadable) {
-            return unknown(server, String.valueOf(unreadable.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            return unknown(server, String.valueOf(invalid.getMessage()));
         }
     }
 

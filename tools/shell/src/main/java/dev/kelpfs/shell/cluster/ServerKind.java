@@ -6,17 +6,17 @@ enum ServerKind {
     VOLUME_SERVER("volume server", "volumeServer"),
     FILER("filer", "filer");
 
-    private final String words;
+    private final String displayName;
     private final String wireName;
 
-    ServerKind(String words, String wireName) {
-        this.words = words;
+    ServerKind(String displayName, String wireName) {
+        this.displayName = displayName;
         this.wireName = wireName;
     }
 
     /** Returns the display name. */
-    String words() {
-        return words;
+    String displayName() {
+        return displayName;
     }
 
     /** Returns the name used for the target type in a ping request. */

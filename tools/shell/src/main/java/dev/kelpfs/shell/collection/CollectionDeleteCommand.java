@@ -24,9 +24,9 @@ public final class CollectionDeleteCommand implements ShellCommand {
     /** Attribute that marks a bucket with Object Lock enabled. Source: docs/protocol/s3.md, Object Lock. */
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
     private static final String UNNAMED = "_default_";
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /** Number of polls; covers two heartbeats from every server. */
-    private static final int LOOKS = 25;
+    private static final int MAX_POLLS = 25;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("collection", "", "collection name; use _default_ for the unnamed collection"),
@@ -64,30 +64,30 @@ public final class CollectionDeleteCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         String name = run.required("collection");
         String collection = name.equals(UNNAMED) ? "" : name;
         MasterRpc masters = run.session().masters();
-        long copies = copies(masters, collection);
-        if (copies == 0 && !CollectionListCommand.names(masters).contains(collection)) {
+        long replicas = replicas(masters, collection);
+        if (replicas == 0 && !CollectionListCommand.names(masters).contains(collection)) {
             throw new CommandException("collection " + name + " not found; run collection.list to see the available collections");
         }
         // If both flags are set, the legacy one wins, as scripts that set both expect.
-        boolean old = run.flags().isGiven("force");
-        if (old) run.err().println("-force is a legacy alias for -apply");
-        boolean apply = run.flags().isOn(old ? "force" : "apply");
+        boolean legacy = run.flags().isGiven("force");
+        if (legacy) run.err().println("-force is a legacy alias for -apply");
+        boolean apply = run.flags().isOn(legacy ? "force" : "apply");
         if (!apply) {
-            run.out().println("dry run: would delete " + copies + " volume replicas of collection " + name + "; use -apply to delete them");
+            run.out().println("dry run: would delete " + replicas + " volume replicas of collection " + name + "; use -apply to delete them");
             return;
         }
         requireNoBucket(run, collection);
         CollectionDeleteRequest request = CollectionDeleteRequest.newBuilder().setName(collection).build();
-        masters.ask("deleting collection " + name, MasterRpc.LONG, stub -> stub.collectionDelete(request));
-        for (int look = 1; copies(masters, collection) > 0; look++) {
-            if (look == LOOKS) {
-                throw new CommandException("collection " + name + " was deleted, but servers still report " + copies(masters, collection) + " replicas of its volumes; check again with volume.list");
+        masters.callLeader("deleting collection " + name, MasterRpc.LONG, stub -> stub.collectionDelete(request));
+        for (int poll = 1; replicas(masters, collection) > 0; poll++) {
+            if (poll == MAX_POLLS) {
+                throw new CommandException("collection " + name + " was deleted, but servers still report " + replicas(masters, collection) + " replicas of its volumes; check again with volume.list");
             }
-            run.session().pause().of(BETWEEN_LOOKS);
+            run.session().pause().sleep(POLL_INTERVAL);
         }
         run.out().println("collection " + name + " is deleted");
     }
@@ -108,13 +108,13 @@ public final class CollectionDeleteCommand implements ShellCommand {
             }
         } catch (ServerCallException noFiler) {
             // A cluster without a filer has no buckets.
-            if (noFiler.code() != Status.Code.NOT_FOUND) throw silent(noFiler);
-        } catch (FilerException silent) {
-            throw silent(silent);
+            if (noFiler.code() != Status.Code.NOT_FOUND) throw unreachable(noFiler);
+        } catch (FilerException unreachable) {
+            throw unreachable(unreachable);
         }
     }
 
-    private static CommandException silent(Exception failed) {
+    private static CommandException unreachable(Exception failed) {
         return new CommandException("cannot check with the filers whether the collection holds a bucket's data: " + failed.getMessage());
     }
 
@@ -131,8 +131,8 @@ public final class CollectionDeleteCommand implements ShellCommand {
         throw new CommandException(of + "; use s3.bucket.delete -name=" + collection + " to delete both, or -withBucket to delete only the data and leave the objects unreadable");
     }
 
-    private static long copies(MasterRpc masters, String collection) throws ServerCallException {
-        ClusterTopology topology = ClusterTopology.ask(masters);
+    private static long replicas(MasterRpc masters, String collection) throws ServerCallException {
+        ClusterTopology topology = ClusterTopology.fetch(masters);
         return topology.volumes().filter(volume -> volume.collection().equals(collection)).count()
                 + topology.ecVolumes().filter(volume -> volume.collection().equals(collection)).count();
     }

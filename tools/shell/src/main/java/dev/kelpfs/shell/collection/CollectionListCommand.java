@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The {@code collection.list} command. */
 public final class CollectionListCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
+    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -36,10 +36,10 @@ public final class CollectionListCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         MasterRpc masters = run.session().masters();
-        List<CollectionTotals.Total> totals = CollectionTotals.of(ClusterTopology.ask(masters), names(masters));
+        List<CollectionTotals.Total> totals = CollectionTotals.of(ClusterTopology.fetch(masters), names(masters));
         if (json) {
             run.json(totals);
             return;
@@ -52,7 +52,7 @@ public final class CollectionListCommand implements ShellCommand {
     public static List<String> names(MasterRpc masters) throws ServerCallException {
         CollectionListRequest request =
                 CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();
-        return masters.ask("listing collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
+        return masters.callLeader("listing collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
                 .getCollectionsList().stream().map(collection -> collection.getName()).toList();
     }
 }

@@ -53,14 +53,14 @@ public final class CollectionTotals {
         names.forEach(totals::sum);
         topology.volumes().forEach(volume -> {
             Sum sum = totals.sum(volume.collection());
-            double share = 1.0 / volume.copies();
+            double share = 1.0 / volume.requiredReplicas();
             sum.ids.add(volume.id());
             sum.size += volume.size() * share;
             sum.files += volume.fileCount() * share;
             sum.deletedBytes += volume.deletedByteCount() * share;
             sum.deletions += volume.deleteCount() * share;
         });
-        totals.addCoded(topology);
+        totals.addErasureCoded(topology);
         List<Total> list = new ArrayList<>();
         totals.sums.forEach((name, sum) -> list.add(sum.total(name)));
         return list;
@@ -70,17 +70,17 @@ public final class CollectionTotals {
      * Adds the erasure-coded volumes. Each shard holder reports the file count of the whole volume, but only the
      * deletions that it has seen.
      */
-    private void addCoded(ClusterTopology topology) {
-        Map<Long, Long> mostFiles = new TreeMap<>();
+    private void addErasureCoded(ClusterTopology topology) {
+        Map<Long, Long> maxFiles = new TreeMap<>();
         topology.ecVolumes().forEach(volume -> {
             Sum sum = sum(volume.collection());
             sum.ids.add(volume.id());
             sum.size += dataBytes(volume);
             sum.deletions += volume.deleteCount();
-            long before = mostFiles.getOrDefault(volume.id(), 0L);
+            long before = maxFiles.getOrDefault(volume.id(), 0L);
             if (volume.fileCount() > before) {
                 sum.files += volume.fileCount() - before;
-                mostFiles.put(volume.id(), volume.fileCount());
+                maxFiles.put(volume.id(), volume.fileCount());
             }
         });
     }

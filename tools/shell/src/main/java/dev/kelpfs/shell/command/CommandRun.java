@@ -16,7 +16,7 @@ import java.util.List;
 public record CommandRun(
         FlagValues flags, List<String> arguments, ShellSession session, PrintStream out, PrintStream err) {
     /** The output format flag of listing commands. */
-    public static final Flag FORM = Flag.text("o", "text", "output format: text or json");
+    public static final Flag FORMAT = Flag.text("o", "text", "output format: text or json");
 
     public CommandRun {
         arguments = List.copyOf(arguments);
@@ -24,11 +24,11 @@ public record CommandRun(
 
     /** Returns whether JSON output was requested; for commands that have the {@link #FORMAT} flag. */
     public boolean wantsJson() throws CommandException {
-        String form = flags.text(FORM.name());
-        return switch (form) {
+        String format = flags.text(FORMAT.name());
+        return switch (format) {
             case "text", "" -> false;
             case "json" -> true;
-            default -> throw new CommandException("-o must be text or json, got \"" + form + "\"");
+            default -> throw new CommandException("-o must be text or json, got \"" + format + "\"");
         };
     }
 
@@ -42,17 +42,17 @@ public record CommandRun(
      *
      * @param unit what is counted, e.g. "files"; empty to count only bytes
      */
-    public Progress progress(String what, String things) {
-        return session.progress().start(what, things, isForProgram());
+    public Progress progress(String label, String unit) {
+        return session.progress().start(label, unit, isMachineReadable());
     }
 
     /** Returns whether {@code -o=json} was given; safe for commands without that flag. */
-    public boolean isForProgram() {
-        return flags.isGiven(FORM.name()) && flags.text(FORM.name()).equals("json");
+    public boolean isMachineReadable() {
+        return flags.isGiven(FORMAT.name()) && flags.text(FORMAT.name()).equals("json");
     }
 
     /** Rejects positional arguments. */
-    public void refuseArguments() throws CommandException {
+    public void rejectArguments() throws CommandException {
         if (!arguments.isEmpty()) throw new CommandException("unexpected arguments \"" + String.join(" ", arguments) + "\"; this command takes only flags");
     }
 

@@ -21,7 +21,7 @@ final class ResultJson {
     static String of(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
-            case Boolean truth -> truth.toString();
+            case Boolean flag -> flag.toString();
             case Number number -> number.toString();
             case Collection<?> all -> JsonText.array(all.stream().map(ResultJson::of).toList());
             case Map<?, ?> members -> JsonObject.of(json -> members.forEach((name, each) -> json.raw(String.valueOf(name), of(each))));

@@ -21,7 +21,7 @@ public record SimpleCommand(String name, String summary, String description, Lis
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         body.run(run);
     }
 }

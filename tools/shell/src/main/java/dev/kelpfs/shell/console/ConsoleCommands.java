@@ -18,14 +18,14 @@ import java.util.List;
 public final class ConsoleCommands {
     private static final Flag ID = Flag.text("id", "", "session id, as shown by console.session.list");
     private static final Flag USER = Flag.text("user", "", "end all sessions of this user");
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private ConsoleCommands() {}
 
     /** A session, for text and JSON output. */
-    private record Shown(String id, String user, String way, Instant started, Instant used, Instant ends, String address, String browser) {
-        static Shown of(ConsoleSession session) {
-            return new Shown(session.id(), session.user(), session.way(), session.started(), session.used(), session.ends(),
+    private record SessionRow(String id, String user, String way, Instant started, Instant used, Instant ends, String address, String browser) {
+        static SessionRow of(ConsoleSession session) {
+            return new SessionRow(session.id(), session.user(), session.loginMethod(), session.started(), session.used(), session.ends(),
                     session.origin().address(), session.origin().browser());
         }
     }
@@ -34,7 +34,7 @@ public final class ConsoleCommands {
         return List.of(
                 new SimpleCommand("console.session.list", "list active console sessions",
                         "Lists the sessions of all consoles in this cluster: user, login method, start" + " time, last activity and client.",
-                        List.of(CommandRun.FORM), ConsoleCommands::list),
+                        List.of(CommandRun.FORMAT), ConsoleCommands::list),
                 new SimpleCommand("console.session.end", "revoke console sessions",
                         "Revokes one session, or all sessions of a user, effective immediately on all" + " consoles. The user can log in again; to prevent that, use" + " s3.user.disable.\nExample: console.session.end -user=anna",
                         List.of(ID, USER), ConsoleCommands::end));
@@ -46,14 +46,14 @@ public final class ConsoleCommands {
         List<ConsoleSession> found = new ArrayList<>();
         List<Entry> page = List.of();
         do {
-            page = filer.list(ConsoleSession.DIRECTORY.toString(), page.isEmpty() ? "" : page.getLast().getName(), "", PAGE);
-            page.forEach(file -> ConsoleSession.read(file).filter(session -> !session.isOver(now)).ifPresent(found::add));
-        } while (page.size() == PAGE);
+            page = filer.list(ConsoleSession.DIRECTORY.toString(), page.isEmpty() ? "" : page.getLast().getName(), "", PAGE_SIZE);
+            page.forEach(file -> ConsoleSession.read(file).filter(session -> !session.isExpired(now)).ifPresent(found::add));
+        } while (page.size() == PAGE_SIZE);
         return found;
     }
 
     private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
-        List<Shown> all = sessions(run).stream().map(Shown::of).toList();
+        List<SessionRow> all = sessions(run).stream().map(SessionRow::of).toList();
         if (run.wantsJson()) run.json(all);
         else all.forEach(each -> run.out().println(each.id + "\t" + each.user + "\tby:" + each.way + "\tsince:" + each.started + "\tused:"
                 + each.used + "\tfrom:" + each.address + "\t" + each.browser));

@@ -25,11 +25,11 @@ import tools.jackson.databind.json.JsonMapper;
  * @param ends when the session expires regardless of activity
  */
 public record ConsoleSession(
-        String id, String user, String way, Instant started, Instant used, Instant ends, Origin origin, Credentials credentials) {
+        String id, String user, String loginMethod, Instant started, Instant used, Instant ends, Origin origin, Credentials credentials) {
     /** Not under {@code /etc/iam}, where any change makes gateways reload everything. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/console-sessions");
-    public static final Duration LONGEST = Duration.ofHours(12);
-    public static final Duration LONGEST_UNUSED = Duration.ofHours(1);
+    public static final Duration MAX_LIFETIME = Duration.ofHours(12);
+    public static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
     private static final int FILE_MODE = 0600;
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -52,27 +52,27 @@ public record ConsoleSession(
      */
     public record Credentials(String accessKey, String token, String proof, String renewal, Instant validUntil) {}
 
-    public boolean isOver(Instant now) {
-        return !now.isBefore(ends) || now.isAfter(used.plus(LONGEST_UNUSED));
+    public boolean isExpired(Instant now) {
+        return !now.isBefore(ends) || now.isAfter(used.plus(IDLE_TIMEOUT));
     }
 
     public ConsoleSession usedAt(Instant now) {
-        return new ConsoleSession(id, user, way, started, now, ends, origin, credentials);
+        return new ConsoleSession(id, user, loginMethod, started, now, ends, origin, credentials);
     }
 
     public ConsoleSession with(Credentials changed) {
-        return new ConsoleSession(id, user, way, started, used, ends, origin, changed);
+        return new ConsoleSession(id, user, loginMethod, started, used, ends, origin, changed);
     }
 
     /** Returns the session's file, with a TTL equal to the maximum session lifetime. */
     public Entry file() {
-        ByteString text = ByteString.copyFromUtf8(JsonObject.of(json -> json.put("user", user).put("way", way)
+        ByteString text = ByteString.copyFromUtf8(JsonObject.of(json -> json.put("user", user).put("way", loginMethod)
                 .put("started", started.toString()).put("used", used.toString()).put("ends", ends.toString())
                 .put("address", origin.address).put("browser", origin.browser).put("accessKey", credentials.accessKey)
                 .put("token", credentials.token).put("proof", credentials.proof).put("renewal", credentials.renewal)
                 .put("validUntil", credentials.validUntil.toString())));
         return Entry.newBuilder().setName(id).setContent(text).setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE)
-                .setMtime(used.getEpochSecond()).setCrtime(started.getEpochSecond()).setTtlSec((int) LONGEST.toSeconds())
+                .setMtime(used.getEpochSecond()).setCrtime(started.getEpochSecond()).setTtlSec((int) MAX_LIFETIME.toSeconds())
                 .setMime("application/json").setFileSize(text.size())).build();
     }
 
@@ -84,7 +84,7 @@ public record ConsoleSession(
                     time(json, "used"), time(json, "ends"), new Origin(text(json, "address"), text(json, "browser")),
                     new Credentials(text(json, "accessKey"), text(json, "token"), text(json, "proof"), text(json, "renewal"),
                             time(json, "validUntil"))));
-        } catch (JacksonException | DateTimeException damaged) {
+        } catch (JacksonException | DateTimeException corrupt) {
             return Optional.empty();
         }
     }

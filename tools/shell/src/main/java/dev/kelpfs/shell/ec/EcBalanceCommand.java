@@ -29,7 +29,7 @@ public final class EcBalanceCommand implements ShellCommand {
             Flag.text("dataCenter", "", "only make moves that stay within this data center"),
             Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
             Flag.text("diskType", "", "disk type for shards"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     /** The planned steps for one volume, one sentence each. */
     private record Row(long volume, List<String> steps) {}
@@ -60,7 +60,7 @@ public final class EcBalanceCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         EcCommands.requireDiskType(run);
         boolean apply = EcCommands.applies(run);
         boolean json = run.wantsJson();
@@ -86,12 +86,12 @@ public final class EcBalanceCommand implements ShellCommand {
     private static List<ShardBalance.Steps> within(String dataCenter, EcCluster cluster, List<ShardBalance.Steps> plan)
             throws CommandException {
         if (dataCenter.isEmpty()) return plan;
-        Set<ServerAddress> there = cluster.servers().stream().filter(server -> server.dataCenter().equals(dataCenter))
+        Set<ServerAddress> inDataCenter = cluster.servers().stream().filter(server -> server.dataCenter().equals(dataCenter))
                 .map(EcServer::address).collect(Collectors.toSet());
-        if (there.isEmpty()) {
+        if (inDataCenter.isEmpty()) {
             throw new CommandException("no servers in data center " + dataCenter + "; known data centers: " + cluster.servers().stream().map(EcServer::dataCenter).distinct().sorted().toList());
         }
-        return plan.stream().filter(steps -> there.containsAll(steps.servers())).toList();
+        return plan.stream().filter(steps -> inDataCenter.containsAll(steps.servers())).toList();
     }
 
     private static EcCluster mountLeftovers(ShardBalancing balancing, EcCluster cluster, Predicate<VolumeShards> selected)

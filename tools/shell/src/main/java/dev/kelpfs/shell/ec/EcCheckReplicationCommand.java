@@ -18,7 +18,7 @@ public final class EcCheckReplicationCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to check"),
             Flag.toggle("details", false, "show the location of each shard of the affected volumes"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -78,10 +78,10 @@ public final class EcCheckReplicationCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
-        List<Row> unhealthy = cluster.coded().values().stream().filter(EcCommands.selected("volumeIds", run, cluster))
+        List<Row> unhealthy = cluster.ecVolumes().values().stream().filter(EcCommands.selected("volumeIds", run, cluster))
                 .map(Row::of).filter(row -> !row.isHealthy()).toList();
         if (json) run.json(unhealthy);
         else if (unhealthy.isEmpty()) run.out().println("EC volumes are healthy.");

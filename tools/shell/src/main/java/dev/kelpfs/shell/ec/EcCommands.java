@@ -62,24 +62,24 @@ final class EcCommands {
      * @throws CommandException if {@code -diskType} requests anything else
      */
     static void requireDiskType(CommandRun run) throws CommandException, ServerCallException {
-        String wanted = run.flags().text("diskType");
-        if (wanted.isEmpty()) return;
+        String requested = run.flags().text("diskType");
+        if (requested.isEmpty()) return;
         Set<String> types = new TreeSet<>();
         ClusterTopology.response(run.session().masters()).getTopologyInfo().getDataCenterInfosList().stream()
                 .flatMap(center -> center.getRackInfosList().stream()).flatMap(rack -> rack.getDataNodeInfosList().stream())
                 .flatMap(node -> node.getDiskInfosMap().keySet().stream()).forEach(type -> types.add(type.isEmpty() ? "hdd" : type));
-        if (types.equals(Set.of(wanted))) return;
-        throw new CommandException("cannot honor -diskType=" + wanted + ": the cluster has disk types " + types + ", and each server chooses the disk itself; omit the flag");
+        if (types.equals(Set.of(requested))) return;
+        throw new CommandException("cannot honor -diskType=" + requested + ": the cluster has disk types " + types + ", and each server chooses the disk itself; omit the flag");
     }
 
     /** A query against the cluster. */
-    interface Question<T> {
-        T ask() throws StepFailedException;
+    interface Query<T> {
+        T run() throws StepFailedException;
     }
 
-    static <T> T require(Question<T> question) throws CommandException {
+    static <T> T require(Query<T> query) throws CommandException {
         try {
-            return question.ask();
+            return query.run();
         } catch (StepFailedException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));
         }
@@ -104,8 +104,8 @@ final class EcCommands {
     static EcContext context(CommandRun run) {
         ShardRatios ratios = new ReportedRatios(run.session().channels());
         return new EcContext(
-                run.session().channels(), run.session().random(), () -> cluster(run, ratios), run::holdsLock, run.session().pause()::of,
-                step -> (run.isForProgram() ? run.err() : run.out()).println(step));
+                run.session().channels(), run.session().random(), () -> cluster(run, ratios), run::holdsLock, run.session().pause()::sleep,
+                step -> (run.isMachineReadable() ? run.err() : run.out()).println(step));
     }
 
     /** Returns the master's current view of the cluster. */
@@ -135,8 +135,8 @@ final class EcCommands {
         if (expression.isEmpty() || expression.equals("_default")) return String::isEmpty;
         try {
             return Pattern.compile(expression).asPredicate();
-        } catch (PatternSyntaxException wrong) {
-            throw new CommandException("-collection is not a valid regular expression: " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new CommandException("-collection is not a valid regular expression: " + invalid.getMessage());
         }
     }
 
@@ -148,7 +148,7 @@ final class EcCommands {
         Set<VolumeId> ids = new HashSet<>();
         for (long id : VolumeIdFlags.list(run.flags().text(flag))) {
             VolumeId volume = new VolumeId((int) id);
-            if (!cluster.coded().containsKey(volume)) throw new CommandException("erasure-coded volume " + volume + " not found");
+            if (!cluster.ecVolumes().containsKey(volume)) throw new CommandException("erasure-coded volume " + volume + " not found");
             ids.add(volume);
         }
         return volume -> ids.isEmpty() || ids.contains(volume.id());
@@ -169,10 +169,10 @@ final class EcCommands {
      * @throws CommandException listing every failure
      */
     static <T> void eachVolume(
-            CommandRun run, String what, List<T> volumes, Function<T, VolumeId> id, long parallel, Operation<T> operation)
+            CommandRun run, String label, List<T> volumes, Function<T, VolumeId> id, long parallel, Operation<T> operation)
             throws CommandException, InterruptedException {
         List<Result> results = Collections.synchronizedList(new ArrayList<>());
-        try (Progress progress = run.progress(what, "volumes").of(volumes.size(), 0)) {
+        try (Progress progress = run.progress(label, "volumes").withTotal(volumes.size(), 0)) {
             each(volumes, parallel, volume -> {
                 try {
                     operation.on(volume);
@@ -185,7 +185,7 @@ final class EcCommands {
                 }
             });
         } finally {
-            if (run.isForProgram()) run.json(List.copyOf(results));
+            if (run.isMachineReadable()) run.json(List.copyOf(results));
         }
     }
 
@@ -215,8 +215,8 @@ final class EcCommands {
                     try {
                         one.get();
                     } catch (ExecutionException failed) {
-                        if (!(failed.getCause() instanceof StepFailedException why)) throw new IllegalStateException(failed.getCause());
-                        problems.add(String.valueOf(why.getMessage()));
+                        if (!(failed.getCause() instanceof StepFailedException cause)) throw new IllegalStateException(failed.getCause());
+                        problems.add(String.valueOf(cause.getMessage()));
                     }
                 }
             } finally {

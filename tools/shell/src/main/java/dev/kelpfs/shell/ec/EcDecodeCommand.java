@@ -26,7 +26,7 @@ public final class EcDecodeCommand implements ShellCommand {
             Flag.toggle("checkMinFreeSpace", true, "check for free space first").unneeded("free space is always checked before decoding"),
             Flag.integer("batchSize", 10, "number of volumes per batch").unneeded("volumes are decoded one at a time"),
             Flag.text("diskType", "", "disk type for the decoded volume"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     /**
      * A volume that would be decoded.
@@ -60,7 +60,7 @@ public final class EcDecodeCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         EcCommands.requireDiskType(run);
         EcContext context = EcCommands.context(run);
         boolean apply = run.flags().isOn("apply");
@@ -74,7 +74,7 @@ public final class EcDecodeCommand implements ShellCommand {
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         List<Row> rows = new ArrayList<>();
         for (VolumeId id : ids) {
-            VolumeShards volume = cluster.coded().get(id);
+            VolumeShards volume = cluster.ecVolumes().get(id);
             if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
             rows.add(new Row(id.value(), volume.shards().keySet().stream().map(ServerAddress::http).sorted().toList()));
         }
@@ -89,7 +89,7 @@ public final class EcDecodeCommand implements ShellCommand {
         // Require the flag, so that a whole cluster cannot be decoded by accident.
         Predicate<String> collections = EcCommands.collections(run.required("collection"));
         EcCluster cluster = EcCommands.require(context.master()::cluster);
-        List<VolumeId> ids = cluster.coded().values().stream()
+        List<VolumeId> ids = cluster.ecVolumes().values().stream()
                 .filter(volume -> collections.test(volume.collection().text())).map(volume -> volume.id()).toList();
         if (ids.isEmpty()) throw new CommandException("no erasure-coded volumes found in matching collections");
         return ids;

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 
 /** The {@code ec.encode} command. */
 public final class EcEncodeCommand implements ShellCommand {
-    private static final String ONE_BY_ONE = "volumes are encoded one at a time, because each one loads its server's disk";
+    private static final String SEQUENTIAL = "volumes are encoded one at a time, because each one loads its server's disk";
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the volume to encode"),
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
@@ -40,12 +40,12 @@ public final class EcEncodeCommand implements ShellCommand {
             Flag.toggle("force", false, "encode even if a single server failure would lose the volume"),
             Flag.text("sourceDiskType", "", "without ids: select only volumes on this disk type, e.g. hdd or ssd"),
             Flag.text("diskType", "", "disk type for shards"),
-            Flag.integer("maxParallelization", 10, "number of volumes to process in parallel").unneeded(ONE_BY_ONE),
-            Flag.integer("batchSize", 10, "number of volumes per rebalancing batch").unneeded(ONE_BY_ONE),
+            Flag.integer("maxParallelization", 10, "number of volumes to process in parallel").unneeded(SEQUENTIAL),
+            Flag.integer("batchSize", 10, "number of volumes per rebalancing batch").unneeded(SEQUENTIAL),
             Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
             Flag.toggle("rebalance", true, "rebalance shards after encoding").unneeded(EcCommands.SPREAD),
             Flag.toggle("verbose", false, "print each step").unneeded("each step is always printed"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -81,7 +81,7 @@ public final class EcEncodeCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         EcCommands.requireDiskType(run);
         boolean json = run.wantsJson();
         boolean apply = run.flags().isOn("apply");
@@ -96,7 +96,7 @@ public final class EcEncodeCommand implements ShellCommand {
         List<EncodingPlan> plans = ids.stream().map(id -> new VolumeId((int) (long) id)).filter(cluster.plain()::containsKey)
                 .map(id -> EncodingPlan.of(cluster, id, ratio)).toList();
         if (apply) {
-            if (!run.flags().isOn("force")) refuseFragile(plans);
+            if (!run.flags().isOn("force")) rejectFragile(plans);
             // One at a time: each encoding loads its server's disk and competes for the same free space.
             List<VolumeId> volumes = ids.stream().map(id -> new VolumeId((int) (long) id)).toList();
             EcCommands.eachVolume(run, "encoding", volumes, id -> id, 1, id -> new VolumeEncoding(context, id, ratio).run());
@@ -114,12 +114,12 @@ public final class EcEncodeCommand implements ShellCommand {
     private static ShardRatio ratio(String text) throws CommandException {
         try {
             return ShardRatio.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException("-ratio: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("-ratio: " + invalid.getMessage());
         }
     }
 
-    private static void refuseFragile(List<EncodingPlan> plans) throws CommandException {
+    private static void rejectFragile(List<EncodingPlan> plans) throws CommandException {
         Optional<EncodingPlan> fragile = plans.stream().filter(plan -> plan.after().servers() == 0).findFirst();
         if (fragile.isEmpty()) return;
         throw new CommandException("a single server failure would lose " + fragile.get().result() + ", whose shards would be on only " + fragile.get().result().shards().size() + " servers; add servers, free up space, or use -force");
@@ -134,18 +134,18 @@ public final class EcEncodeCommand implements ShellCommand {
             }
             policy = new EncodingPolicy(name -> Optional.of(ratio).filter(_ -> collections.test(name)),
                     run.flags().decimal("fullPercent"), run.flags().duration("quietFor"));
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException("-collection, -fullPercent or -quietFor: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("-collection, -fullPercent or -quietFor: " + invalid.getMessage());
         }
         long limitBytes = ClusterTopology.response(run.session().masters()).getVolumeSizeLimitMb() << 20;
         // Use the master's clock, because volume timestamps come from the servers.
-        long nanos = run.session().masters().ask("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))
+        long nanos = run.session().masters().callLeader("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))
                 .getStartTimeNs();
         long now = Duration.ofNanos(nanos).toSeconds();
         String disk = run.flags().text("sourceDiskType");
         return cluster.plain().entrySet().stream()
-                .filter(volume -> disk.isEmpty() || volume.getValue().stream().allMatch(copy -> EcCommands.isOn(copy.volume(), disk)))
-                .filter(volume -> !cluster.coded().containsKey(volume.getKey()))
+                .filter(volume -> disk.isEmpty() || volume.getValue().stream().allMatch(replica -> EcCommands.isOn(replica.volume(), disk)))
+                .filter(volume -> !cluster.ecVolumes().containsKey(volume.getKey()))
                 .filter(volume -> policy.ratio(volume.getValue(), limitBytes, now).isPresent())
                 .map(volume -> volume.getKey().value()).toList();
     }

@@ -20,7 +20,7 @@ public final class EcRebuildCommand implements ShellCommand {
             Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
             Flag.text("diskType", "", "disk type for shards"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     /** A volume with missing shards. */
     private record Row(long volume, int missing, boolean readable) {}
@@ -49,10 +49,10 @@ public final class EcRebuildCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         EcCommands.requireDiskType(run);
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
-        List<VolumeShards> incomplete = cluster.coded().values().stream()
+        List<VolumeShards> incomplete = cluster.ecVolumes().values().stream()
                 .filter(EcCommands.selected("volumeIds", run, cluster))
                 .filter(EcCommands.inCollection(run)).filter(volume -> volume.missing() != 0).toList();
         boolean json = run.wantsJson();

@@ -63,7 +63,7 @@ public final class EcScrubCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         VolumeScrubMode mode = mode(run.flags().text("mode"));
         List<String> nodes = List.of(run.flags().text("node").split(","));
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
@@ -72,7 +72,7 @@ public final class EcScrubCommand implements ShellCommand {
             throw new CommandException("volume server " + node + " not found; run volume.list to see the available servers");
         }
         Map<String, Part> parts = new TreeMap<>();
-        for (VolumeShards volume : cluster.coded().values().stream().filter(EcCommands.selected("volumeId", run, cluster)).toList()) {
+        for (VolumeShards volume : cluster.ecVolumes().values().stream().filter(EcCommands.selected("volumeId", run, cluster)).toList()) {
             List<ServerAddress> holders = volume.shards().keySet().stream()
                     .filter(server -> nodes.equals(List.of("")) || nodes.contains(server.http()))
                     .sorted(Comparator.comparing(ServerAddress::toString)).toList();
@@ -82,7 +82,7 @@ public final class EcScrubCommand implements ShellCommand {
             }
         }
         Collection<String> broken = new ArrayList<>();
-        try (Progress progress = run.progress("scrubbing", "servers").of(parts.size(), 0)) {
+        try (Progress progress = run.progress("scrubbing", "servers").withTotal(parts.size(), 0)) {
             EcCommands.each(List.copyOf(parts.values()), run.flags().integer("maxParallelization"), part -> {
                 scrub(run, part, mode, broken);
                 progress.add(1, 0);
@@ -94,8 +94,8 @@ public final class EcScrubCommand implements ShellCommand {
     private static void scrub(CommandRun run, Part part, VolumeScrubMode mode, Collection<String> broken) throws StepFailedException {
         ScrubEcVolumeRequest.Builder request = ScrubEcVolumeRequest.newBuilder().setMode(mode);
         part.volumes.forEach(volume -> request.addVolumeIds(volume.id().bits()));
-        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels()).ask("scrub its shards", part.server,
-                VolumeServers.LONG, stub -> stub.scrubEcVolume(request.build()));
+        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels()).invoke("scrub its shards", part.server,
+                VolumeServers.LONG_TIMEOUT, stub -> stub.scrubEcVolume(request.build()));
         synchronized (broken) {
             run.out().println(part.server + ": " + found.getTotalVolumes() + " volumes with " + found.getTotalFiles() + " files, "
                     + found.getBrokenVolumeIdsCount() + " broken");

@@ -59,9 +59,9 @@ public final class EcShardUnmountCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException {
-        run.refuseArguments();
+        run.rejectArguments();
         VolumeId id = new VolumeId((int) VolumeIdFlags.one(run.required("volumeId")));
-        VolumeShards volume = EcCommands.require(() -> EcCommands.cluster(run)).coded().get(id);
+        VolumeShards volume = EcCommands.require(() -> EcCommands.cluster(run)).ecVolumes().get(id);
         if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
         List<Shard> all = new ArrayList<>();
         volume.shards().forEach((server, bits) -> {
@@ -88,12 +88,12 @@ public final class EcShardUnmountCommand implements ShellCommand {
     private static List<Shard> chosen(CommandRun run, List<Shard> all) throws CommandException {
         List<Shard> chosen = new ArrayList<>();
         for (String text : run.flags().text("shardId").split(",")) {
-            String wanted = text.strip();
+            String requested = text.strip();
             List<Shard> found = all.stream()
-                    .filter(shard -> wanted.equals(String.valueOf(shard.number)) || wanted.equals(shard.toString())).toList();
-            if (found.size() > 1) throw new CommandException("shard " + wanted + " is on multiple servers; choose one of " + found);
+                    .filter(shard -> requested.equals(String.valueOf(shard.number)) || requested.equals(shard.toString())).toList();
+            if (found.size() > 1) throw new CommandException("shard " + requested + " is on multiple servers; choose one of " + found);
             if (found.isEmpty() && !run.flags().isOn("ignoreInvalid")) {
-                throw new CommandException("shard " + wanted + " not found; available shards: " + all);
+                throw new CommandException("shard " + requested + " not found; available shards: " + all);
             }
             chosen.addAll(found);
         }
@@ -108,9 +108,9 @@ public final class EcShardUnmountCommand implements ShellCommand {
         VolumeEcShardsDeleteRequest delete = VolumeEcShardsDeleteRequest.newBuilder()
                 .setVolumeId(volume.id().bits()).setCollection(volume.collection().text()).addShardIds(shard.number).build();
         try {
-            servers.ask("unmount shard " + shard, shard.server, VolumeServers.SHORT, stub -> stub.volumeEcShardsUnmount(unmount));
+            servers.invoke("unmount shard " + shard, shard.server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsUnmount(unmount));
             if (run.flags().isOn("delete")) {
-                servers.ask("delete shard " + shard, shard.server, VolumeServers.SHORT, stub -> stub.volumeEcShardsDelete(delete));
+                servers.invoke("delete shard " + shard, shard.server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsDelete(delete));
             }
         } catch (StepFailedException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));

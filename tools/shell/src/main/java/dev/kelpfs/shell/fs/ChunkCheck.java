@@ -49,14 +49,14 @@ public final class ChunkCheck {
         VolumeNeedleStatusRequest request =
                 VolumeNeedleStatusRequest.newBuilder().setVolumeId(id.volume().bits()).setNeedleId(id.key().bits()).build();
         try {
-            VolumeNeedleStatusResponse status = session.volumeServers().ask(
+            VolumeNeedleStatusResponse status = session.volumeServers().send(
                     "status request for chunk " + id, server, MasterRpc.SHORT, stub -> stub.volumeNeedleStatus(request));
             if (status.getCookie() == id.cookie().bits()) return Optional.empty();
             return Optional.of("chunk " + id + " on " + server + " belongs to a different file: its cookie is " + Integer.toHexString(status.getCookie()));
-        } catch (ServerCallException refused) {
-            String reason = String.valueOf(refused.getMessage());
+        } catch (ServerCallException rejected) {
+            String reason = String.valueOf(rejected.getMessage());
             // Erasure-coded volumes do not support needle status requests, so read the chunk instead.
-            return ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id) ? Optional.empty() : Optional.of(reason);
+            return ErrorCode.of(rejected) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id) ? Optional.empty() : Optional.of(reason);
         }
     }
 
@@ -69,11 +69,11 @@ public final class ChunkCheck {
     }
 
     private List<ServerAddress> holders(VolumeId volume) throws ServerCallException {
-        List<ServerAddress> known = holders.get(volume);
-        if (known != null) return known;
+        List<ServerAddress> cached = holders.get(volume);
+        if (cached != null) return cached;
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
         List<ServerAddress> found = session.masters()
-                .ask("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
+                .callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList().stream().flatMap(entry -> entry.getLocationsList().stream()).map(ChunkCheck::address).toList();
         holders.put(volume, found);
         return found;

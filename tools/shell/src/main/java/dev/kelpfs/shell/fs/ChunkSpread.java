@@ -23,29 +23,29 @@ final class ChunkSpread {
         List<String> fullestFirst = servers.stream()
                 .sorted(Comparator.comparingInt((String server) -> -count.getOrDefault(server, 0)).thenComparing(server -> server))
                 .toList();
-        Map<String, Integer> room = new HashMap<>();
+        Map<String, Integer> slots = new HashMap<>();
         for (int i = 0; i < fullestFirst.size(); i++) {
-            room.put(fullestFirst.get(i), owners.size() / servers.size() + (i < owners.size() % servers.size() ? 1 : 0));
+            slots.put(fullestFirst.get(i), owners.size() / servers.size() + (i < owners.size() % servers.size() ? 1 : 0));
         }
-        List<String> wanted = new ArrayList<>();
-        for (String owner : owners) wanted.add(takeRoom(room, owner) ? owner : "");
-        for (int i = 0; i < wanted.size(); i++) {
-            if (!wanted.get(i).isEmpty()) continue;
-            wanted.set(i, fullestFirst.stream().filter(server -> takeRoom(room, server)).findFirst().orElseThrow());
+        List<String> assigned = new ArrayList<>();
+        for (String owner : owners) assigned.add(takeSlot(slots, owner) ? owner : "");
+        for (int i = 0; i < assigned.size(); i++) {
+            if (!assigned.get(i).isEmpty()) continue;
+            assigned.set(i, fullestFirst.stream().filter(server -> takeSlot(slots, server)).findFirst().orElseThrow());
         }
-        return wanted;
+        return assigned;
     }
 
-    private static boolean takeRoom(Map<String, Integer> room, String server) {
-        int left = room.getOrDefault(server, 0);
-        if (left > 0) room.put(server, left - 1);
+    private static boolean takeSlot(Map<String, Integer> slots, String server) {
+        int left = slots.getOrDefault(server, 0);
+        if (left > 0) slots.put(server, left - 1);
         return left > 0;
     }
 
     /** Assigns chunks to servers round-robin. */
-    static List<String> inTurns(int chunks, List<String> servers) {
-        List<String> wanted = new ArrayList<>();
-        for (int i = 0; i < chunks; i++) wanted.add(servers.get(i % servers.size()));
-        return wanted;
+    static List<String> roundRobin(int chunks, List<String> servers) {
+        List<String> assigned = new ArrayList<>();
+        for (int i = 0; i < chunks; i++) assigned.add(servers.get(i % servers.size()));
+        return assigned;
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
  * volume. Not thread-safe.
  */
 final class ChunkVolumes {
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     private final FileData data;
     private final String path;
@@ -61,7 +61,7 @@ final class ChunkVolumes {
     }
 
     private FileChunk renameListed(FileChunk manifest, int depth) throws IOException {
-        if (depth == DEEPEST) throw new IOException(path + " has chunk manifests nested more than " + DEEPEST + " levels deep");
+        if (depth == MAX_DEPTH) throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
         List<FileChunk> now = rename(listed, depth + 1);
         if (!stores || now.equals(listed)) return manifest;

@@ -35,15 +35,15 @@ final class EntryAnonymizer {
         this.key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    Entry hide(Entry entry) {
-        Entry.Builder hidden = entry.toBuilder().clearContent().clearExtended().clearRemoteEntry().clearChunks();
+    Entry anonymize(Entry entry) {
+        Entry.Builder anonymized = entry.toBuilder().clearContent().clearExtended().clearRemoteEntry().clearChunks();
         for (FileChunk chunk : entry.getChunksList()) {
             FileChunk.Builder known = chunk.toBuilder().clearSseMetadata();
             if (!chunk.getCipherKey().isEmpty()) known.setCipherKey(ByteString.copyFrom(new byte[KEY_BYTES]));
-            hidden.addChunks(known);
+            anonymized.addChunks(known);
         }
-        hidden.getAttributesBuilder().clearSymlinkTarget().clearUserName().clearGroupName().clearMd5();
-        return entry.getIsDirectory() ? hidden.build() : hidden.setName(name(entry.getName())).build();
+        anonymized.getAttributesBuilder().clearSymlinkTarget().clearUserName().clearGroupName().clearMd5();
+        return entry.getIsDirectory() ? anonymized.build() : anonymized.setName(name(entry.getName())).build();
     }
 
     private String name(String name) {

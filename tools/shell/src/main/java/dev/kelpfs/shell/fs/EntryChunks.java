@@ -29,16 +29,16 @@ final class EntryChunks {
      */
     static OptionalInt move(FilerClient filer, String directory, Entry entry, Function<FileChunk, Optional<VolumeId>> target)
             throws IOException {
-        ChunkCopies copies = new ChunkCopies(filer.data(), EntryWalk.join(directory, entry.getName()), target);
+        ChunkCopier copier = new ChunkCopier(filer.data(), EntryWalk.join(directory, entry.getName()), target);
         List<FileChunk> chunks;
         try {
-            chunks = copies.copy(entry.getChunksList());
+            chunks = copier.copy(entry.getChunksList());
         } catch (IOException failed) {
-            filer.data().discard(copies.stored());
+            filer.data().discard(copier.stored());
             throw failed;
         }
-        boolean isMoved = copies.stored().isEmpty() || replace(filer, directory, entry, chunks, copies.stored());
-        return isMoved ? OptionalInt.of(copies.stored().size()) : OptionalInt.empty();
+        boolean isMoved = copier.stored().isEmpty() || replace(filer, directory, entry, chunks, copier.stored());
+        return isMoved ? OptionalInt.of(copier.stored().size()) : OptionalInt.empty();
     }
 
     /**
@@ -56,11 +56,11 @@ final class EntryChunks {
                     .setEntry(entry.toBuilder().clearChunks().addAllChunks(chunks))
                     .setCondition(WriteCondition.newBuilder().addClauses(unchanged)).build());
             return true;
-        } catch (FilerException refused) {
+        } catch (FilerException rejected) {
             // After a lost response or a metadata store error, the entry may already reference the new chunks.
-            if (refused.changedNothing()) filer.data().discard(stored);
-            if (refused.reason() == FilerException.Reason.PRECONDITION_FAILED) return false;
-            throw refused;
+            if (rejected.changedNothing()) filer.data().discard(stored);
+            if (rejected.reason() == FilerException.Reason.PRECONDITION_FAILED) return false;
+            throw rejected;
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Walks a filer's directories page by page, so that memory use does not grow with directory size. */
 public final class EntryWalk {
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final Runnable watcher;
@@ -47,23 +47,23 @@ public final class EntryWalk {
     void children(String directory, String prefix, Visitor visitor) throws IOException {
         String last = "";
         while (true) {
-            List<Entry> page = filer.list(directory, last, prefix, PAGE);
+            List<Entry> page = filer.list(directory, last, prefix, PAGE_SIZE);
             for (Entry entry : page) {
                 visitor.visit(directory, entry);
                 watcher.run();
             }
-            if (page.size() < PAGE) return;
+            if (page.size() < PAGE_SIZE) return;
             last = page.getLast().getName();
         }
     }
 
     /** Visits all entries under a directory breadth-first; each directory comes before its entries. */
     public void below(String directory, Visitor visitor) throws IOException {
-        Deque<String> waiting = new ArrayDeque<>(List.of(directory));
-        while (!waiting.isEmpty()) {
-            children(waiting.poll(), "", (parent, entry) -> {
+        Deque<String> queue = new ArrayDeque<>(List.of(directory));
+        while (!queue.isEmpty()) {
+            children(queue.poll(), "", (parent, entry) -> {
                 visitor.visit(parent, entry);
-                if (entry.getIsDirectory()) waiting.add(join(parent, entry.getName()));
+                if (entry.getIsDirectory()) queue.add(join(parent, entry.getName()));
             });
         }
     }

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * calling thread, in file order.
  */
 public final class FileVerification {
-    private static final int FILES_AT_ONCE = 128;
+    private static final int BATCH_SIZE = 128;
 
     private final FilerClient filer;
     private final ChunkCheck chunks;
@@ -71,20 +71,20 @@ public final class FileVerification {
      *
      * @param filter selects the files to check
      */
-    public void below(String directory, Predicate<Entry> wanted, Reporter reporter) throws IOException, ServerCallException {
-        check(visitor -> new EntryWalk(filer).below(directory, visitor), wanted, reporter);
+    public void below(String directory, Predicate<Entry> filter, Reporter reporter) throws IOException, ServerCallException {
+        check(visitor -> new EntryWalk(filer).below(directory, visitor), filter, reporter);
     }
 
     /** Checks files from any source. A file modified since the source read it is not reported as a problem. */
-    void check(Source files, Predicate<Entry> wanted, Reporter reporter) throws IOException, ServerCallException {
+    void check(Source files, Predicate<Entry> filter, Reporter reporter) throws IOException, ServerCallException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Task> waiting = new ArrayList<>();
+            List<Task> batch = new ArrayList<>();
             files.visit((parent, entry) -> {
-                if (entry.getChunksCount() == 0 || !wanted.test(entry)) return;
-                waiting.add(new Task(parent, entry));
-                if (waiting.size() == FILES_AT_ONCE) check(waiting, threads, reporter);
+                if (entry.getChunksCount() == 0 || !filter.test(entry)) return;
+                batch.add(new Task(parent, entry));
+                if (batch.size() == BATCH_SIZE) check(batch, threads, reporter);
             });
-            check(waiting, threads, reporter);
+            check(batch, threads, reporter);
         }
     }
 

@@ -67,7 +67,7 @@ public final class FsConfigureCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         FilerClient filer = run.session().filer().client();
         String prefix = run.flags().text("locationPrefix");
         boolean isChanging = run.flags().changed().stream().anyMatch(flag -> !flag.name().equals("locationPrefix"));
@@ -133,12 +133,12 @@ public final class FsConfigureCommand implements ShellCommand {
         }
         try {
             Ttl.parse(rule.getTtl());
-            int copies = rule.getReplication().isEmpty() ? 1 : ReplicaPlacement.parse(rule.getReplication()).copies();
-            if (rule.getVolumeGrowthCount() % copies != 0) {
-                throw new CommandException("-volumeGrowthCount must be a multiple of the replica count (" + copies + "), got " + rule.getVolumeGrowthCount());
+            int replicas = rule.getReplication().isEmpty() ? 1 : ReplicaPlacement.parse(rule.getReplication()).replicaCount();
+            if (rule.getVolumeGrowthCount() % replicas != 0) {
+                throw new CommandException("-volumeGrowthCount must be a multiple of the replica count (" + replicas + "), got " + rule.getVolumeGrowthCount());
             }
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException(String.valueOf(invalid.getMessage()));
         }
         return rule;
     }

@@ -29,12 +29,12 @@ import java.util.TreeMap;
 /** The {@code fs.distributeChunks} command. */
 public final class FsDistributeChunksCommand implements ShellCommand {
     private static final String EVEN = "primary";
-    private static final String IN_TURNS = "round-robin";
+    private static final String ROUND_ROBIN = "round-robin";
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("path", "", "path of the file"),
             Flag.unsigned("nodes", 0, "number of volume servers to use; 0 means all"),
-            Flag.text("mode", EVEN, EVEN + ": equal number of chunks per server; " + IN_TURNS + ": consecutive chunks on consecutive servers"),
+            Flag.text("mode", EVEN, EVEN + ": equal number of chunks per server; " + ROUND_ROBIN + ": consecutive chunks on consecutive servers"),
             Flag.toggle("apply", false, "move the chunks")));
 
     @Override
@@ -63,7 +63,7 @@ public final class FsDistributeChunksCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         String path = Paths.resolve(run, run.required("path"));
         Entry file = Paths.entry(run, path);
         List<FileChunk> chunks = new ArrayList<>();
@@ -76,45 +76,45 @@ public final class FsDistributeChunksCommand implements ShellCommand {
                 ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of()).volumes();
         List<String> owners = new ArrayList<>();
         for (FileChunk chunk : chunks) owners.add(owner(volume(volumes, chunk)));
-        List<ReplicatedVolume> targets = alike(volumes, volume(volumes, chunks.getFirst()));
-        List<String> wanted = wanted(run, owners, targets);
-        print(run, owners, wanted);
-        if (!run.flags().isOn("apply") || owners.equals(wanted)) return;
+        List<ReplicatedVolume> targets = compatible(volumes, volume(volumes, chunks.getFirst()));
+        List<String> planned = planned(run, owners, targets);
+        print(run, owners, planned);
+        if (!run.flags().isOn("apply") || owners.equals(planned)) return;
         run.requireLock();
-        move(run, path, file, chunks, owners, wanted, targets);
+        move(run, path, file, chunks, owners, planned, targets);
     }
 
-    private static List<String> wanted(CommandRun run, List<String> owners, List<ReplicatedVolume> targets) throws CommandException {
+    private static List<String> planned(CommandRun run, List<String> owners, List<ReplicatedVolume> targets) throws CommandException {
         List<String> servers = targets.stream().map(FsDistributeChunksCommand::owner).distinct().sorted().toList();
-        long most = run.flags().unsigned("nodes");
-        if (most > 0 && most < servers.size()) servers = servers.subList(0, (int) most);
+        long maxNodes = run.flags().unsigned("nodes");
+        if (maxNodes > 0 && maxNodes < servers.size()) servers = servers.subList(0, (int) maxNodes);
         if (servers.size() < 2) {
             throw new CommandException("at least two volume servers with compatible writable volumes are required, got " + servers);
         }
         String mode = run.flags().text("mode");
         if (mode.equals(EVEN)) return ChunkSpread.even(owners, servers);
-        if (mode.equals(IN_TURNS)) return ChunkSpread.inTurns(owners.size(), servers);
-        throw new CommandException("-mode must be " + EVEN + " or " + IN_TURNS + ", got \"" + mode + "\"");
+        if (mode.equals(ROUND_ROBIN)) return ChunkSpread.roundRobin(owners.size(), servers);
+        throw new CommandException("-mode must be " + EVEN + " or " + ROUND_ROBIN + ", got \"" + mode + "\"");
     }
 
-    private static void print(CommandRun run, List<String> owners, List<String> wanted) {
+    private static void print(CommandRun run, List<String> owners, List<String> planned) {
         Map<String, int[]> counts = new TreeMap<>();
         owners.forEach(owner -> counts.computeIfAbsent(owner, same -> new int[2])[0]++);
-        wanted.forEach(owner -> counts.computeIfAbsent(owner, same -> new int[2])[1]++);
+        planned.forEach(owner -> counts.computeIfAbsent(owner, same -> new int[2])[1]++);
         counts.forEach((server, count) -> run.out().println(server + " has " + count[0] + " chunks => " + count[1]));
-        if (owners.equals(wanted)) run.out().println("nothing to do");
+        if (owners.equals(planned)) run.out().println("nothing to do");
         else if (!run.flags().isOn("apply")) run.out().println("dry run: no chunks moved; use -apply to move them");
     }
 
     private static void move(
-            CommandRun run, String path, Entry file, List<FileChunk> chunks, List<String> owners, List<String> wanted,
+            CommandRun run, String path, Entry file, List<FileChunk> chunks, List<String> owners, List<String> planned,
             List<ReplicatedVolume> targets) throws CommandException, ServerCallException, IOException {
         Map<FileChunk, VolumeId> moved = new HashMap<>();
         for (int i = 0; i < chunks.size(); i++) {
-            String server = wanted.get(i);
+            String server = planned.get(i);
             if (server.equals(owners.get(i))) continue;
-            List<ReplicatedVolume> there = targets.stream().filter(volume -> owner(volume).equals(server)).toList();
-            moved.put(chunks.get(i), there.get(i % there.size()).id());
+            List<ReplicatedVolume> candidates = targets.stream().filter(volume -> owner(volume).equals(server)).toList();
+            moved.put(chunks.get(i), candidates.get(i % candidates.size()).id());
         }
         FilerClient filer = run.session().filer().client();
         int count = EntryChunks.move(filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
@@ -129,10 +129,10 @@ public final class FsDistributeChunksCommand implements ShellCommand {
                 .orElseThrow(() -> new CommandException("no connected server has volume " + id));
     }
 
-    private static List<ReplicatedVolume> alike(List<ReplicatedVolume> volumes, ReplicatedVolume model) {
+    private static List<ReplicatedVolume> compatible(List<ReplicatedVolume> volumes, ReplicatedVolume model) {
         return volumes.stream().filter(volume -> volume.collection().equals(model.collection()) && volume.ttl().equals(model.ttl())
-                && volume.placement().equals(model.placement()) && volume.contradiction().isEmpty()
-                && volume.replicas().stream().noneMatch(copy -> copy.readOnly() || copy.tiered())).toList();
+                && volume.placement().equals(model.placement()) && volume.conflict().isEmpty()
+                && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered())).toList();
     }
 
     /** Returns the server that a volume is attributed to; with several replicas, the volume id picks one. */

@@ -15,7 +15,7 @@ import java.util.Locale;
 /** The {@code fs.du} command. */
 public final class FsDuCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {

@@ -48,7 +48,7 @@ public final class FsLogPurgeCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         long days = run.flags().unsigned("daysAgo");
         if (days < 0 || days > MAX_DAYS) {
             throw new CommandException("-daysAgo must be between 0 and " + MAX_DAYS + ", got " + Long.toUnsignedString(days));

@@ -21,7 +21,7 @@ public final class FsLsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("l", false, "long format: mode, number of chunks, owner, group, size and path"),
             Flag.toggle("a", false, "include names that start with a dot"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {

@@ -58,7 +58,7 @@ public final class FsMergeVolumesCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         VolumeMerge merge = plan(run);
         List<String> plan = merge.describe();
         plan.forEach(run.out()::println);
@@ -70,53 +70,53 @@ public final class FsMergeVolumesCommand implements ShellCommand {
         if (plan.isEmpty() || !run.flags().isOn("apply")) return;
         run.requireLock();
         FilerClient filer = run.session().filer().client();
-        String top = Paths.resolve(run, run.flags().text("dir"));
-        if (!top.equals("/") && filer.find(top).isEmpty()) throw new CommandException("directory " + top + " not found");
+        String root = Paths.resolve(run, run.flags().text("dir"));
+        if (!root.equals("/") && filer.find(root).isEmpty()) throw new CommandException("directory " + root + " not found");
         long[] moved = new long[1];
-        List<String> left = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         EntryWalk.Visitor mover = (directory, entry) -> {
             if (!run.holdsLock()) throw new IOException(run.lockLost());
             String path = EntryWalk.join(directory, entry.getName());
-            if (!entry.getHardLinkId().isEmpty() && hasDataIn(filer, entry, merge)) left.add(path + ": file has hard links");
+            if (!entry.getHardLinkId().isEmpty() && hasDataIn(filer, entry, merge)) skipped.add(path + ": file has hard links");
             else move(filer, directory, entry, merge).ifPresentOrElse(
-                    count -> moved[0] += count, () -> left.add(path + ": modified concurrently; run the command again"));
+                    count -> moved[0] += count, () -> skipped.add(path + ": modified concurrently; run the command again"));
         };
         try (Progress progress = run.progress("scanning", "entries")) {
-            new EntryWalk(filer, progress).below(top, mover);
+            new EntryWalk(filer, progress).below(root, mover);
         }
         run.out().println("moved " + moved[0] + " chunks");
-        if (!left.isEmpty()) throw new CommandException("skipped: " + String.join("; ", left));
+        if (!skipped.isEmpty()) throw new CommandException("skipped: " + String.join("; ", skipped));
     }
 
     private static boolean hasDataIn(FilerClient filer, Entry entry, VolumeMerge merge) throws IOException {
         boolean[] found = new boolean[1];
-        filer.data().visitChunks(entry, chunk -> found[0] |= ChunkIds.of(chunk).map(FileId::volume).filter(merge::empties).isPresent());
+        filer.data().visitChunks(entry, chunk -> found[0] |= ChunkIds.of(chunk).map(FileId::volume).filter(merge::drains).isPresent());
         return found[0];
     }
 
     private static OptionalInt move(FilerClient filer, String directory, Entry entry, VolumeMerge merge) throws IOException {
         return EntryChunks.move(filer, directory, entry, chunk -> ChunkIds.of(chunk).map(FileId::volume)
-                .flatMap(source -> merge.take(source, chunk.getSize())).map(ReplicatedVolume::id));
+                .flatMap(source -> merge.reserve(source, chunk.getSize())).map(ReplicatedVolume::id));
     }
 
     private static VolumeMerge plan(CommandRun run) throws CommandException, ServerCallException {
-        VolumeListResponse answer = ClusterTopology.response(run.session().masters());
-        long limit = answer.getVolumeSizeLimitMb() << 20;
-        List<ReplicatedVolume> all = ClusterView.of(answer.getTopologyInfo(), Set.of()).volumes();
+        VolumeListResponse response = ClusterTopology.response(run.session().masters());
+        long limit = response.getVolumeSizeLimitMb() << 20;
+        List<ReplicatedVolume> all = ClusterView.of(response.getTopologyInfo(), Set.of()).volumes();
         String collection = run.flags().text("collection");
         if (!collection.equals("*")) {
             KnownCollections.requireMatch(run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
         }
-        List<ReplicatedVolume> wanted = all.stream().filter(volume -> collection.equals("*")
+        List<ReplicatedVolume> selected = all.stream().filter(volume -> collection.equals("*")
                 || volume.collection().text().equals(collection.equals("_default") ? "" : collection)).toList();
         String from = run.flags().text("fromVolumeId");
         String to = run.flags().text("toVolumeId");
         if (from.isEmpty() && !to.isEmpty()) throw new CommandException("-toVolumeId requires -fromVolumeId");
-        if (from.isEmpty()) return VolumeMerge.light(wanted, limit);
-        ReplicatedVolume source = volume(wanted, from);
+        if (from.isEmpty()) return VolumeMerge.underused(selected, limit);
+        ReplicatedVolume source = volume(selected, from);
         List<ReplicatedVolume> targets = new ArrayList<>();
-        if (to.isEmpty()) targets.addAll(wanted.stream().filter(volume -> !volume.equals(source)).toList());
-        else for (String id : to.split(",")) targets.add(volume(wanted, id));
+        if (to.isEmpty()) targets.addAll(selected.stream().filter(volume -> !volume.equals(source)).toList());
+        else for (String id : to.split(",")) targets.add(volume(selected, id));
         return VolumeMerge.exactly(source, targets, limit);
     }
 
@@ -125,8 +125,8 @@ public final class FsMergeVolumesCommand implements ShellCommand {
             VolumeId id = VolumeId.parse(text.strip());
             return all.stream().filter(volume -> volume.id().equals(id)).findFirst()
                     .orElseThrow(() -> new CommandException("volume " + id + " not found"));
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException(String.valueOf(invalid.getMessage()));
         }
     }
 }

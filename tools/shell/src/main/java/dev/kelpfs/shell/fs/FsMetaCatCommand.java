@@ -33,10 +33,10 @@ public final class FsMetaCatCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         Entry entry = Paths.entry(run, Paths.one(run));
         run.out().println(JsonFormat.printer().print(entry));
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             entry.writeTo(out);
         }
-        run.out().println("chunks " + entry.getChunksCount() + " meta size: " + entry.getSerializedSize() + " gzip:" + packed.size());
+        run.out().println("chunks " + entry.getChunksCount() + " meta size: " + entry.getSerializedSize() + " gzip:" + compressed.size());
     }
 }

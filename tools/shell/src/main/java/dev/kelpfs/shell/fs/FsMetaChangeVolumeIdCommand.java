@@ -58,19 +58,19 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
     /** Tally of updated and skipped files. */
     private static final class Counts {
         private int changed;
-        private final List<String> left = new ArrayList<>();
+        private final List<String> skipped = new ArrayList<>();
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         Map<Integer, Integer> volumes = mapping(run);
         FilerClient filer = run.session().filer().client();
         ChunkCheck check = new ChunkCheck(run.session());
         boolean isApplied = run.flags().isOn("apply");
         Counts counts = new Counts();
-        String top = Paths.resolve(run, run.flags().text("dir"));
-        if (!top.equals("/")) Paths.entry(run, top);
+        String root = Paths.resolve(run, run.flags().text("dir"));
+        if (!root.equals("/")) Paths.entry(run, root);
         EntryWalk.Visitor change = (directory, entry) -> {
             String path = EntryWalk.join(directory, entry.getName());
             ChunkVolumes ids = new ChunkVolumes(filer.data(), path, volumes, false);
@@ -78,21 +78,21 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
             if (unreadable.isEmpty() && ids.renamed().isEmpty()) return;
             Optional<String> problem = unreadable.isPresent() || run.flags().isOn("force") ? unreadable : missing(check, ids.renamed());
             if (problem.isPresent()) {
-                counts.left.add(path + ": " + problem.get());
+                counts.skipped.add(path + ": " + problem.get());
                 return;
             }
             if (isApplied && !apply(filer, directory, entry, volumes)) {
-                counts.left.add(path + ": modified concurrently; run the command again");
+                counts.skipped.add(path + ": modified concurrently; run the command again");
                 return;
             }
             run.out().println(path);
             counts.changed++;
         };
         try (Progress progress = run.progress("scanning", "entries")) {
-            new EntryWalk(filer, progress).below(top, change);
+            new EntryWalk(filer, progress).below(root, change);
         }
         run.out().println(counts.changed + (isApplied ? " files updated" : " files would be updated; use -apply to update them"));
-        if (!counts.left.isEmpty()) throw new CommandException("skipped: " + String.join("; ", counts.left));
+        if (!counts.skipped.isEmpty()) throw new CommandException("skipped: " + String.join("; ", counts.skipped));
     }
 
     private interface Renaming {
@@ -131,8 +131,8 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
             try {
                 Optional<String> problem = check.problem(chunk);
                 if (problem.isPresent()) return problem;
-            } catch (ServerCallException away) {
-                throw new IOException(away.getMessage(), away);
+            } catch (ServerCallException unreachable) {
+                throw new IOException(unreachable.getMessage(), unreachable);
             }
         }
         return Optional.empty();
@@ -152,8 +152,8 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
             try {
                 if (ids.length != 2) throw new IllegalArgumentException("expected a line such as 1 => 2, got \"" + line + "\"");
                 volumes.put(VolumeId.parse(ids[0].strip()).bits(), VolumeId.parse(ids[1].strip()).bits());
-            } catch (IllegalArgumentException wrong) {
-                throw new CommandException(String.valueOf(wrong.getMessage()));
+            } catch (IllegalArgumentException invalid) {
+                throw new CommandException(String.valueOf(invalid.getMessage()));
             }
         }
         return volumes;

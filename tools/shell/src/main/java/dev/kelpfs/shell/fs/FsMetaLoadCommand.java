@@ -47,10 +47,10 @@ public final class FsMetaLoadCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         if (run.arguments().size() != 1) throw new CommandException("expected one argument: the metadata file");
-        long atOnce = run.flags().integer("concurrency");
-        if (atOnce < 1 || atOnce > MAX_CONCURRENT) {
-            throw new CommandException("-concurrency must be between 1 and " + MAX_CONCURRENT + ", got " + atOnce);
+        long concurrency = run.flags().integer("concurrency");
+        if (concurrency < 1 || concurrency > MAX_CONCURRENT) {
+            throw new CommandException("-concurrency must be between 1 and " + MAX_CONCURRENT + ", got " + concurrency);
         }
-        new EntryCreation(run, (int) atOnce).load(LocalPath.of(run.arguments().getFirst()), run.flags().text("dirPrefix"));
+        new EntryLoader(run, (int) concurrency).load(LocalPath.of(run.arguments().getFirst()), run.flags().text("dirPrefix"));
     }
 }

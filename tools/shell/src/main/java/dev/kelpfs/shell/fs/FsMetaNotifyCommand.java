@@ -47,16 +47,16 @@ public final class FsMetaNotifyCommand implements ShellCommand {
         List<NotificationQueue> queues = queues(run);
         try {
             if (!path.equals("/")) Paths.entry(run, path);
-            ExistingEntries.Told told;
+            ExistingEntries.Result sent;
             try (Progress _ = run.progress("sending events", "")) {
-                told = ExistingEntries.tell(run.session().filer().client(), path, queues);
+                sent = ExistingEntries.publish(run.session().filer().client(), path, queues);
             }
-            run.out().println("total " + told.directories() + " directories, " + told.files() + " files");
-            if (told.outage().isPresent()) {
-                throw new CommandException("the remaining events were not sent: " + told.outage().get().getMessage());
+            run.out().println("total " + sent.directories() + " directories, " + sent.files() + " files");
+            if (sent.outage().isPresent()) {
+                throw new CommandException("the remaining events were not sent: " + sent.outage().get().getMessage());
             }
-            if (told.refusals() > 0) {
-                throw new CommandException(told.refusals() + " events were rejected: " + String.join("; ", told.refused()) + (told.refusals() > told.refused().size() ? "; and more" : ""));
+            if (sent.rejections() > 0) {
+                throw new CommandException(sent.rejections() + " events were rejected: " + String.join("; ", sent.rejected()) + (sent.rejections() > sent.rejected().size() ? "; and more" : ""));
             }
         } finally {
             queues.forEach(NotificationQueue::close);
@@ -68,8 +68,8 @@ public final class FsMetaNotifyCommand implements ShellCommand {
             List<NotificationQueue> queues = NotificationSettings.open(run.session().notifications().get());
             if (!queues.isEmpty()) return queues;
             throw new CommandException("no queue is enabled; copy the filer's notification.toml to a configuration directory on this" + " host (see weed scaffold -config=notification)");
-        } catch (ConfigurationException wrong) {
-            throw new CommandException(String.valueOf(wrong.getMessage()));
+        } catch (ConfigurationException invalid) {
+            throw new CommandException(String.valueOf(invalid.getMessage()));
         }
     }
 }

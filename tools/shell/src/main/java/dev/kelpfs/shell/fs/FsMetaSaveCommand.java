@@ -76,12 +76,12 @@ public final class FsMetaSaveCommand implements ShellCommand {
      */
     private static void save(CommandRun run, FilerClient filer, String path, Path file, long[] count, Progress progress)
             throws IOException {
-        boolean isHidden = run.flags().isOn("obfuscate");
-        EntryAnonymizer names = new EntryAnonymizer(run.session().random());
+        boolean obfuscate = run.flags().isOn("obfuscate");
+        EntryAnonymizer anonymizer = new EntryAnonymizer(run.session().random());
         MetadataFile.write(file, sink -> {
             EntryWalk.Visitor save = (directory, entry) -> {
                 if (directory.equals(SYSTEM_LOG) || directory.startsWith(SYSTEM_LOG + "/")) return;
-                sink.take(FullEntry.newBuilder().setDir(directory).setEntry(isHidden ? names.hide(entry) : entry).build());
+                sink.accept(FullEntry.newBuilder().setDir(directory).setEntry(obfuscate ? anonymizer.anonymize(entry) : entry).build());
                 count[entry.getIsDirectory() ? 0 : 1]++;
                 if (run.flags().isOn("v")) run.out().println(EntryWalk.join(directory, entry.getName()));
             };

@@ -38,7 +38,7 @@ public final class FsMkdirCommand implements ShellCommand {
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             Optional<Entry> existing = path.equals("/") ? Optional.empty() : filer.find(path);
-            if (existing.isEmpty()) requireNoFileAbove(filer, path);
+            if (existing.isEmpty()) requireNoFileAncestor(filer, path);
             if (path.equals("/") || existing.map(Entry::getIsDirectory).orElse(false)) continue;
             if (existing.isPresent()) throw new CommandException(path + " is a file");
             long now = run.session().clock().instant().getEpochSecond();
@@ -52,11 +52,11 @@ public final class FsMkdirCommand implements ShellCommand {
     }
 
     /** Rejects a path under a file, since creating it would turn the file into a directory. */
-    private static void requireNoFileAbove(FilerClient filer, String path) throws CommandException, IOException {
-        for (String above = Selection.parent(path); !above.equals("/"); above = Selection.parent(above)) {
-            Optional<Entry> entry = filer.find(above);
+    private static void requireNoFileAncestor(FilerClient filer, String path) throws CommandException, IOException {
+        for (String ancestor = Selection.parent(path); !ancestor.equals("/"); ancestor = Selection.parent(ancestor)) {
+            Optional<Entry> entry = filer.find(ancestor);
             if (entry.isEmpty()) continue;
-            if (!entry.get().getIsDirectory()) throw new CommandException("cannot create " + path + ": " + above + " is a file");
+            if (!entry.get().getIsDirectory()) throw new CommandException("cannot create " + path + ": " + ancestor + " is a file");
             return;
         }
     }

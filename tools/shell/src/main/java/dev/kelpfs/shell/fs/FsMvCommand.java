@@ -37,8 +37,8 @@ public final class FsMvCommand implements ShellCommand {
         if (Selection.isDirectory(filer, to)) to = EntryWalk.join(to, Selection.name(from));
         try {
             filer.rename(from, to);
-        } catch (FilerException refused) {
-            if (refused.reason() != FilerException.Reason.NOT_FOUND || filer.find(from).isPresent()) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != FilerException.Reason.NOT_FOUND || filer.find(from).isPresent()) throw rejected;
             throw Paths.missing(filer, from);
         }
         run.out().println("move: " + from + " => " + to);

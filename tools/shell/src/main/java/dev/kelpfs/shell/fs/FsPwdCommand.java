@@ -25,7 +25,7 @@ public final class FsPwdCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         run.out().println(run.session().filer().directory());
     }
 }

@@ -53,12 +53,12 @@ public final class FsTreeCommand implements ShellCommand {
      * next has been read.
      */
     private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, Count count) throws IOException {
-        Deque<Entry> waiting = new ArrayDeque<>();
+        Deque<Entry> pending = new ArrayDeque<>();
         walk.children(directory, "", (parent, entry) -> {
-            if (!waiting.isEmpty()) draw(walk, parent, waiting.poll(), false, indent, out, count);
-            waiting.add(entry);
+            if (!pending.isEmpty()) draw(walk, parent, pending.poll(), false, indent, out, count);
+            pending.add(entry);
         });
-        if (!waiting.isEmpty()) draw(walk, directory, waiting.poll(), true, indent, out, count);
+        if (!pending.isEmpty()) draw(walk, directory, pending.poll(), true, indent, out, count);
     }
 
     private static void draw(

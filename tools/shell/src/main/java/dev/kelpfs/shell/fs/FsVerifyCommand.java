@@ -24,7 +24,7 @@ public final class FsVerifyCommand implements ShellCommand {
             Flag.toggle("v", false, "also list healthy files"),
             Flag.duration("modifyTimeAgo", "0", "check only files modified within this duration; 0 checks all"),
             Flag.toggle("metadataFromLog", false, "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -72,7 +72,7 @@ public final class FsVerifyCommand implements ShellCommand {
         };
         try (Progress progress = run.progress("checking", "chunks")) {
             // The total is unknown when only a subset of files is checked.
-            if (path.equals("/") && age.isZero()) progress.of(ClusterTopology.ask(run.session().masters()).files(), 0);
+            if (path.equals("/") && age.isZero()) progress.withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0);
             new FileVerification(filer, new ChunkCheck(run.session())).check(
                     files, entry -> isFromLog || entry.getAttributes().getMtime() >= since, report.countedBy(progress));
         }

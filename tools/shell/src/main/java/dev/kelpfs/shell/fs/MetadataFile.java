@@ -32,7 +32,7 @@ public final class MetadataFile {
     public static void write(Path file, Source source) throws IOException {
         // Entries contain encryption keys.
         OutputFile.write(file, true, plain -> {
-            try (DataOutputStream out = new DataOutputStream(packed(file, new BufferedOutputStream(plain)))) {
+            try (DataOutputStream out = new DataOutputStream(compressing(file, new BufferedOutputStream(plain)))) {
                 source.writeTo(entry -> {
                     out.writeInt(entry.getSerializedSize());
                     entry.writeTo(out);
@@ -48,7 +48,7 @@ public final class MetadataFile {
 
     /** Receives records. */
     public interface Sink {
-        void take(FullEntry entry) throws IOException;
+        void accept(FullEntry entry) throws IOException;
     }
 
     /**
@@ -62,33 +62,33 @@ public final class MetadataFile {
 
     /** Reads all records and reports how much of the file has been read. */
     static void read(Path file, Progress progress, Sink sink) throws IOException {
-        progress.of(0, Files.size(file));
+        progress.withTotal(0, Files.size(file));
         read(file, progress.reading(Files.newInputStream(file)), sink);
     }
 
     private static void read(Path file, InputStream bytes, Sink sink) throws IOException {
-        try (DataInputStream in = new DataInputStream(unpacked(file, new BufferedInputStream(bytes)))) {
+        try (DataInputStream in = new DataInputStream(decompressing(file, new BufferedInputStream(bytes)))) {
             for (int first = in.read(); first >= 0; first = in.read()) {
                 int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
                 if (length < 0 || length > MAX_BYTES) throw new IOException(file + " is not a metadata file: invalid record length " + length);
-                sink.take(FullEntry.parseFrom(in.readNBytes(length)));
+                sink.accept(FullEntry.parseFrom(in.readNBytes(length)));
             }
-        } catch (EOFException cut) {
-            throw new IOException(file + " is truncated: it ends in the middle of a record", cut);
-        } catch (InvalidProtocolBufferException otherKind) {
-            throw new IOException(file + " is not a metadata file, or is truncated: " + otherKind.getMessage(), otherKind);
+        } catch (EOFException truncated) {
+            throw new IOException(file + " is truncated: it ends in the middle of a record", truncated);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IOException(file + " is not a metadata file, or is truncated: " + malformed.getMessage(), malformed);
         }
     }
 
-    private static boolean isPacked(Path file) {
+    private static boolean isCompressed(Path file) {
         return file.toString().endsWith(".gz") || file.toString().endsWith(".gzip");
     }
 
-    private static OutputStream packed(Path file, OutputStream out) throws IOException {
-        return isPacked(file) ? new GZIPOutputStream(out) : out;
+    private static OutputStream compressing(Path file, OutputStream out) throws IOException {
+        return isCompressed(file) ? new GZIPOutputStream(out) : out;
     }
 
-    private static InputStream unpacked(Path file, InputStream in) throws IOException {
-        return isPacked(file) ? new GZIPInputStream(in) : in;
+    private static InputStream decompressing(Path file, InputStream in) throws IOException {
+        return isCompressed(file) ? new GZIPInputStream(in) : in;
     }
 }

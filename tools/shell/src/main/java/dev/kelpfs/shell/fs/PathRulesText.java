@@ -66,8 +66,8 @@ public final class PathRulesText {
             FilerConf.Builder rules = FilerConf.newBuilder();
             JsonFormat.parser().merge(new String(json, UTF_8), rules);
             return rules.build();
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new CommandException("cannot parse the rules in " + FILE + ": " + wrong.getMessage());
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new CommandException("cannot parse the rules in " + FILE + ": " + invalid.getMessage());
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class VolumeMerge {
     private final Map<VolumeId, List<ReplicatedVolume>> targets = new HashMap<>();
-    private final Map<VolumeId, Long> room = new HashMap<>();
+    private final Map<VolumeId, Long> freeBytes = new HashMap<>();
 
     private VolumeMerge() {}
 
@@ -27,47 +27,47 @@ final class VolumeMerge {
      * @param volumes candidates from the selected collection
      * @param limitBytes size at which a volume is full
      */
-    static VolumeMerge light(List<ReplicatedVolume> volumes, long limitBytes) {
+    static VolumeMerge underused(List<ReplicatedVolume> volumes, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
-        List<ReplicatedVolume> heaviestFirst = volumes.stream().filter(volume -> isWritable(volume) && hasFiles(volume))
+        List<ReplicatedVolume> fullestFirst = volumes.stream().filter(volume -> isWritable(volume) && hasFiles(volume))
                 .sorted(Comparator.comparingLong(VolumeMerge::bytes).reversed()).toList();
-        heaviestFirst.forEach(volume -> merge.room.put(volume.id(), limitBytes - bytes(volume)));
+        fullestFirst.forEach(volume -> merge.freeBytes.put(volume.id(), limitBytes - bytes(volume)));
         Set<VolumeId> filled = new HashSet<>();
-        for (ReplicatedVolume source : heaviestFirst.reversed()) {
+        for (ReplicatedVolume source : fullestFirst.reversed()) {
             if (filled.contains(source.id())) continue;
-            for (ReplicatedVolume target : heaviestFirst) {
+            for (ReplicatedVolume target : fullestFirst) {
                 if (target.id().equals(source.id())) break;
-                if (!isAlike(source, target) || merge.targets.containsKey(target.id()) || merge.roomIn(target) < bytes(source)) continue;
+                if (!isCompatible(source, target) || merge.targets.containsKey(target.id()) || merge.freeBytesIn(target) < bytes(source)) continue;
                 merge.targets.put(source.id(), List.of(target));
-                merge.room.merge(target.id(), -bytes(source), Long::sum);
+                merge.freeBytes.merge(target.id(), -bytes(source), Long::sum);
                 filled.add(target.id());
                 break;
             }
         }
         // The space was only reserved for planning; it is claimed again chunk by chunk.
-        heaviestFirst.forEach(volume -> merge.room.put(volume.id(), limitBytes - bytes(volume)));
+        fullestFirst.forEach(volume -> merge.freeBytes.put(volume.id(), limitBytes - bytes(volume)));
         return merge;
     }
 
     /** Plans to drain one volume into the given targets, which must be compatible with it. */
     static VolumeMerge exactly(ReplicatedVolume source, List<ReplicatedVolume> targets, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
-        List<ReplicatedVolume> usable = targets.stream().filter(target -> isWritable(target) && isAlike(source, target)).toList();
-        usable.forEach(target -> merge.room.put(target.id(), limitBytes - bytes(target)));
+        List<ReplicatedVolume> usable = targets.stream().filter(target -> isWritable(target) && isCompatible(source, target)).toList();
+        usable.forEach(target -> merge.freeBytes.put(target.id(), limitBytes - bytes(target)));
         if (!usable.isEmpty()) merge.targets.put(source.id(), usable);
         return merge;
     }
 
     /** Returns whether the volume is being drained. */
-    boolean empties(VolumeId volume) {
+    boolean drains(VolumeId volume) {
         return targets.containsKey(volume);
     }
 
     /** Returns the target volume for a chunk and reserves space in it; empty if the chunk stays where it is. */
-    Optional<ReplicatedVolume> take(VolumeId source, long bytes) {
+    Optional<ReplicatedVolume> reserve(VolumeId source, long bytes) {
         Optional<ReplicatedVolume> target = targets.getOrDefault(source, List.of()).stream()
-                .filter(volume -> roomIn(volume) >= bytes).findFirst();
-        target.ifPresent(volume -> room.merge(volume.id(), -bytes, Long::sum));
+                .filter(volume -> freeBytesIn(volume) >= bytes).findFirst();
+        target.ifPresent(volume -> freeBytes.merge(volume.id(), -bytes, Long::sum));
         return target;
     }
 
@@ -80,20 +80,20 @@ final class VolumeMerge {
         return lines;
     }
 
-    private long roomIn(ReplicatedVolume volume) {
-        return room.getOrDefault(volume.id(), 0L);
+    private long freeBytesIn(ReplicatedVolume volume) {
+        return freeBytes.getOrDefault(volume.id(), 0L);
     }
 
     private static boolean isWritable(ReplicatedVolume volume) {
-        return volume.contradiction().isEmpty() && volume.replicas().stream().noneMatch(copy -> copy.readOnly() || copy.tiered());
+        return volume.conflict().isEmpty() && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered());
     }
 
-    private static boolean isAlike(ReplicatedVolume one, ReplicatedVolume other) {
+    private static boolean isCompatible(ReplicatedVolume one, ReplicatedVolume other) {
         return one.collection().equals(other.collection()) && one.ttl().equals(other.ttl()) && one.placement().equals(other.placement());
     }
 
     private static boolean hasFiles(ReplicatedVolume volume) {
-        return volume.replicas().stream().anyMatch(copy -> copy.liveFiles() > 0);
+        return volume.replicas().stream().anyMatch(replica -> replica.liveFiles() > 0);
     }
 
     private static long bytes(ReplicatedVolume volume) {

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 public final class AccountCommands {
     private static final Flag ID = Flag.text("id", "", "12-digit account ID");
     private static final int DIGITS = 12;
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
     private static final String OWNER = "Seaweed-X-Amz-Owner";
 
     private AccountCommands() {}
@@ -46,7 +46,7 @@ public final class AccountCommands {
                                 Flag.text("secret_key", "", "secret key of the root user; generated if empty")),
                         AccountCommands::create),
                 new SimpleCommand("s3.account.list", "list accounts that have a root user", "Lists account IDs, names and email addresses.",
-                        List.of(CommandRun.FORM), AccountCommands::list),
+                        List.of(CommandRun.FORMAT), AccountCommands::list),
                 new SimpleCommand("s3.account.delete", "delete an empty account",
                         "Deletes an account and its root user. The account must have no other users," + " groups, roles, policies or buckets.",
                         List.of(ID), AccountCommands::delete));
@@ -101,8 +101,8 @@ public final class AccountCommands {
         IdentityFiles files = UserCommands.files(run);
         UserCommands.required(files, root);
         for (String kind : List.of(IdentityFiles.USERS, IdentityFiles.GROUPS, "roles", IdentityFiles.POLICIES, "oidc-providers")) {
-            List<String> left = files.names(kind).stream().filter(name -> name.startsWith(id + ":") && !name.equals(root)).toList();
-            if (!left.isEmpty()) throw new CommandException("the account still has " + kind + ": " + String.join(", ", left));
+            List<String> remaining = files.names(kind).stream().filter(name -> name.startsWith(id + ":") && !name.equals(root)).toList();
+            if (!remaining.isEmpty()) throw new CommandException("the account still has " + kind + ": " + String.join(", ", remaining));
         }
         List<String> buckets = buckets(run.session().filer().client(), id);
         if (!buckets.isEmpty()) throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
@@ -118,13 +118,13 @@ public final class AccountCommands {
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(directory, last, "", PAGE);
+            page = filer.list(directory, last, "", PAGE_SIZE);
             for (Entry entry : page) {
                 last = entry.getName();
                 boolean isOwn = entry.containsExtended(OWNER) && entry.getExtendedOrThrow(OWNER).toStringUtf8().equals(id);
                 if (isOwn) found.add(last);
             }
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
         return found;
     }
 }

@@ -61,7 +61,7 @@ public final class ConfigureCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         IdentityFiles files = UserCommands.files(run);
         FlagValues flags = run.flags();
         String name = flags.text("user");
@@ -73,11 +73,11 @@ public final class ConfigureCommand implements ShellCommand {
             return;
         }
         Identity.Builder user = Identity.newBuilder();
-        boolean isKnown = files.read(IdentityFiles.USERS, name, user);
+        boolean exists = files.read(IdentityFiles.USERS, name, user);
         user.setName(name);
-        boolean isWhole = List.of("actions", "buckets", "access_key", "policies").stream().allMatch(flag -> flags.text(flag).isEmpty());
-        if (flags.isOn("delete") && !isKnown) throw new CommandException("user " + name + " not found");
-        if (flags.isOn("delete") && isWhole) {
+        boolean targetsWholeUser = List.of("actions", "buckets", "access_key", "policies").stream().allMatch(flag -> flags.text(flag).isEmpty());
+        if (flags.isOn("delete") && !exists) throw new CommandException("user " + name + " not found");
+        if (flags.isOn("delete") && targetsWholeUser) {
             if (flags.isOn("apply")) UserCommands.delete(files, name);
         } else {
             if (!flags.text("buckets").isEmpty() && flags.text("actions").isEmpty()) {
@@ -130,8 +130,8 @@ public final class ConfigureCommand implements ShellCommand {
     }
 
     private static void removeKey(Identity.Builder user, String id) {
-        List<Credential> left = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
-        user.clearCredentials().addAllCredentials(left);
+        List<Credential> remaining = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
+        user.clearCredentials().addAllCredentials(remaining);
     }
 
     private static List<String> actions(FlagValues flags) throws CommandException {

@@ -109,10 +109,10 @@ public final class GroupCommands {
     private static void removeUser(CommandRun run) throws CommandException, ServerCallException, IOException {
         Group group = group(run, "group");
         String user = run.required("user");
-        List<String> left = group.getMembersList().stream().filter(member -> !member.equals(user)).toList();
-        if (left.size() == group.getMembersCount()) throw new CommandException(user + " is not a member of group " + group.getName());
+        List<String> remaining = group.getMembersList().stream().filter(member -> !member.equals(user)).toList();
+        if (remaining.size() == group.getMembersCount()) throw new CommandException(user + " is not a member of group " + group.getName());
         UserCommands.files(run).write(
-                IdentityFiles.GROUPS, group.getName(), group.toBuilder().clearMembers().addAllMembers(left).build());
+                IdentityFiles.GROUPS, group.getName(), group.toBuilder().clearMembers().addAllMembers(remaining).build());
     }
 
     private static void createAccount(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -164,8 +164,8 @@ public final class GroupCommands {
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         try {
             JsonFormat.parser().merge(PrivateFile.read(LocalPath.of(run.required("file"))), all);
-        } catch (InvalidProtocolBufferException wrong) {
-            throw new CommandException("not a valid s3.iam.export file: " + wrong.getMessage());
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new CommandException("not a valid s3.iam.export file: " + invalid.getMessage());
         }
         run.out().println(all.getIdentitiesCount() + " users, " + all.getGroupsCount() + " groups, " + all.getPoliciesCount()
                 + " policies, "

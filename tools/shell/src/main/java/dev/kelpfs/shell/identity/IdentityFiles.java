@@ -32,9 +32,9 @@ final class IdentityFiles {
     static final String POLICIES = "policies";
     static final String GROUPS = "groups";
     static final String SERVICE_ACCOUNTS = "service_accounts";
-    private static final String END = ".json";
+    private static final String SUFFIX = ".json";
     private static final int FILE_MODE = 0600;
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final InstantSource clock;
@@ -54,17 +54,17 @@ final class IdentityFiles {
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(directory(kind), last, "", PAGE);
+            page = filer.list(directory(kind), last, "", PAGE_SIZE);
             for (Entry entry : page) {
                 last = entry.getName();
-                if (last.endsWith(END)) names.add(last.substring(0, last.length() - END.length()));
+                if (last.endsWith(SUFFIX)) names.add(last.substring(0, last.length() - SUFFIX.length()));
             }
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
         return names;
     }
 
     Optional<String> text(String kind, String name) throws CommandException, IOException {
-        Optional<Entry> file = filer.find(directory(kind) + "/" + checked(name) + END);
+        Optional<Entry> file = filer.find(directory(kind) + "/" + checked(name) + SUFFIX);
         if (file.isEmpty()) return Optional.empty();
         try (InputStream in = filer.data().open(file.get())) {
             return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
@@ -82,8 +82,8 @@ final class IdentityFiles {
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(text.get(), record);
             return true;
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new CommandException(directory(kind) + "/" + name + END + " is invalid: " + damaged.getMessage());
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new CommandException(directory(kind) + "/" + name + SUFFIX + " is invalid: " + corrupt.getMessage());
         }
     }
 
@@ -96,10 +96,10 @@ final class IdentityFiles {
         long now = clock.instant().getEpochSecond();
         ByteString content = ByteString.copyFromUtf8(text);
         // Preserve the attributes that only the IAM API sets, such as the id.
-        Optional<Entry> old = filer.find(directory(kind) + "/" + checked(name) + END);
+        Optional<Entry> old = filer.find(directory(kind) + "/" + checked(name) + SUFFIX);
         long created = old.map(entry -> entry.getAttributes().getCrtime()).orElse(now);
         filer.create(CreateEntryRequest.newBuilder().setDirectory(directory(kind))
-                .setEntry(Entry.newBuilder().setName(checked(name) + END).setContent(content)
+                .setEntry(Entry.newBuilder().setName(checked(name) + SUFFIX).setContent(content)
                         .putAllExtended(old.map(Entry::getExtendedMap).orElse(Map.of()))
                         .setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(created).setFileMode(FILE_MODE)
                                 .setMime("application/json").setFileSize(content.size())))
@@ -124,7 +124,7 @@ final class IdentityFiles {
      */
     void delete(String kind, String name) throws CommandException, IOException {
         boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(directory(kind)).setName(checked(name) + END).setIsDeleteData(true).build());
+                .setDirectory(directory(kind)).setName(checked(name) + SUFFIX).setIsDeleteData(true).build());
         if (!existed) throw new CommandException(name + " not found in " + kind.replace('_', ' '));
     }
 

@@ -91,8 +91,8 @@ public final class PolicyCommands {
     private static void put(IdentityFiles files, String name, String document) throws CommandException, IOException {
         try {
             Policy.ofIdentity(document);
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException("invalid policy document: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("invalid policy document: " + invalid.getMessage());
         }
         files.write(IdentityFiles.POLICIES, name, document);
     }
@@ -120,9 +120,9 @@ public final class PolicyCommands {
     }
 
     private static void detach(Identity.Builder user, String policy) throws CommandException {
-        List<String> left = user.getPolicyNamesList().stream().filter(name -> !name.equals(policy)).toList();
-        if (left.size() == user.getPolicyNamesCount()) throw new CommandException("policy " + policy + " is not attached to " + user.getName());
-        user.clearPolicyNames().addAllPolicyNames(left);
+        List<String> remaining = user.getPolicyNamesList().stream().filter(name -> !name.equals(policy)).toList();
+        if (remaining.size() == user.getPolicyNamesCount()) throw new CommandException("policy " + policy + " is not attached to " + user.getName());
+        user.clearPolicyNames().addAllPolicyNames(remaining);
     }
 
     private static void provision(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -179,11 +179,11 @@ public final class PolicyCommands {
      *
      * @param access a comma-separated list of allowed actions, or {@code none}
      */
-    private static void setAccess(Identity.Builder user, String bucket, String access, List<String> possible) throws CommandException {
+    private static void setAccess(Identity.Builder user, String bucket, String access, List<String> allowed) throws CommandException {
         Set<String> actions = new LinkedHashSet<>(user.getActionsList().stream().filter(action -> !isFor(action, bucket)).toList());
         for (String action : access.equals("none") ? List.<String>of() : List.of(access.split(","))) {
-            if (!possible.contains(action)) {
-                throw new CommandException("-access must be none or a subset of " + String.join(", ", possible) + ", got " + action);
+            if (!allowed.contains(action)) {
+                throw new CommandException("-access must be none or a subset of " + String.join(", ", allowed) + ", got " + action);
             }
             actions.add(action + ":" + bucket);
         }

@@ -31,9 +31,9 @@ public final class UserCommands {
                         List.of(NAME, KEY, SECRET), UserCommands::create),
                 new SimpleCommand("s3.user.list", "list users",
                         "Lists the users stored in the filer, with their access keys and permissions." + " Secret keys are not shown.",
-                        List.of(CommandRun.FORM), UserCommands::list),
+                        List.of(CommandRun.FORMAT), UserCommands::list),
                 new SimpleCommand("s3.user.show", "show a user", "Shows a user as JSON, without secret keys.", List.of(NAME),
-                        run -> run.json(shown(required(files(run), run.required("name"))))),
+                        run -> run.json(describe(required(files(run), run.required("name"))))),
                 new SimpleCommand("s3.user.enable", "enable a user", "Re-enables a disabled user and its access keys.", List.of(NAME),
                         run -> change(run, "name", user -> user.setDisabled(false))),
                 new SimpleCommand("s3.user.disable", "disable a user", "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.", List.of(NAME),
@@ -92,7 +92,7 @@ public final class UserCommands {
     }
 
     /** Returns a user's fields for output, without secrets. */
-    static Map<String, Object> shown(Identity user) {
+    static Map<String, Object> describe(Identity user) {
         return Map.of("name", user.getName(), "disabled", user.getDisabled(), "actions", List.copyOf(user.getActionsList()),
                 "policies", List.copyOf(user.getPolicyNamesList()),
                 "accessKeys", user.getCredentialsList().stream().map(Credential::getAccessKey).toList());
@@ -129,7 +129,7 @@ public final class UserCommands {
     private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = files(run);
         List<Map<String, Object>> users = new ArrayList<>();
-        for (String name : files.names(IdentityFiles.USERS)) users.add(shown(required(files, name)));
+        for (String name : files.names(IdentityFiles.USERS)) users.add(describe(required(files, name)));
         if (run.wantsJson()) run.json(users);
         else users.forEach(user -> run.out()
                 .println(user.get("name") + "\tkeys:" + user.get("accessKeys") + "\tactions:" + user.get("actions")
@@ -145,15 +145,15 @@ public final class UserCommands {
         // Service accounts would inherit the permissions of a future user with this name.
         for (String id : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
             ServiceAccount.Builder account = ServiceAccount.newBuilder();
-            boolean isOfUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account) && account.getParentUser().equals(name);
-            if (isOfUser) files.delete(IdentityFiles.SERVICE_ACCOUNTS, id);
+            boolean belongsToUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account) && account.getParentUser().equals(name);
+            if (belongsToUser) files.delete(IdentityFiles.SERVICE_ACCOUNTS, id);
         }
         files.delete(IdentityFiles.USERS, name);
         for (String group : files.names(IdentityFiles.GROUPS)) {
             Group.Builder changed = Group.newBuilder();
             if (!files.read(IdentityFiles.GROUPS, group, changed) || !changed.getMembersList().contains(name)) continue;
-            List<String> left = changed.getMembersList().stream().filter(member -> !member.equals(name)).toList();
-            files.write(IdentityFiles.GROUPS, group, changed.clearMembers().addAllMembers(left).build());
+            List<String> remaining = changed.getMembersList().stream().filter(member -> !member.equals(name)).toList();
+            files.write(IdentityFiles.GROUPS, group, changed.clearMembers().addAllMembers(remaining).build());
         }
     }
 
@@ -170,9 +170,9 @@ public final class UserCommands {
     }
 
     private static void remove(Identity.Builder user, String id) throws CommandException {
-        List<Credential> left = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
-        if (left.size() == user.getCredentialsCount()) throw new CommandException("access key " + id + " not found for user " + user.getName());
-        user.clearCredentials().addAllCredentials(left);
+        List<Credential> remaining = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
+        if (remaining.size() == user.getCredentialsCount()) throw new CommandException("access key " + id + " not found for user " + user.getName());
+        user.clearCredentials().addAllCredentials(remaining);
     }
 
     private static void rotate(CommandRun run) throws CommandException, ServerCallException, IOException {

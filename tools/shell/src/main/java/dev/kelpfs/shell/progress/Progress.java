@@ -12,45 +12,45 @@ import java.time.Duration;
  * refreshing even without updates. Any thread may report progress; {@link #close} ends the display.
  */
 public final class Progress implements AutoCloseable {
-    private static final Duration FIRST = Duration.ofMillis(500);
+    private static final Duration INITIAL_DELAY = Duration.ofMillis(500);
 
     private final ProgressScreen screen;
-    private final String what;
-    private final String things;
-    private final boolean isForProgram;
+    private final String label;
+    private final String unit;
+    private final boolean isJson;
     private final long startNanos;
     /** Keeps the elapsed time ticking while the task is blocked in one long server call. */
-    private final PeriodicTask repetition;
+    private final PeriodicTask refresher;
     /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private long done;
     @GuardedBy("this")
-    private long all;
+    private long total;
     @GuardedBy("this")
     private long bytes;
     @GuardedBy("this")
-    private long allBytes;
+    private long totalBytes;
     @GuardedBy("this")
     private long shownNanos;
     @GuardedBy("this")
     private boolean closed;
 
-    Progress(ProgressScreen screen, String what, String things, boolean isForProgram) {
+    Progress(ProgressScreen screen, String label, String unit, boolean isJson) {
         this.screen = screen;
-        this.what = what;
-        this.things = things;
-        this.isForProgram = isForProgram;
+        this.label = label;
+        this.unit = unit;
+        this.isJson = isJson;
         this.startNanos = screen.ticker().nanos();
         this.shownNanos = startNanos;
         screen.open();
-        this.repetition = new PeriodicTask(
-                "progress display", Thread.ofVirtual().factory(), screen.ticker(), FIRST, this::show).start();
+        this.refresher = new PeriodicTask(
+                "progress display", Thread.ofVirtual().factory(), screen.ticker(), INITIAL_DELAY, this::show).start();
     }
 
     /** Sets the totals, which may become known only later; 0 means unknown. */
-    public synchronized Progress of(long allThings, long allOfTheBytes) {
-        all = allThings;
-        allBytes = allOfTheBytes;
+    public synchronized Progress withTotal(long items, long byteCount) {
+        total = items;
+        totalBytes = byteCount;
         return this;
     }
 
@@ -61,14 +61,14 @@ public final class Progress implements AutoCloseable {
     }
 
     /** Sets the number of items processed so far. */
-    public synchronized void counted(long doneThings) {
-        done = doneThings;
+    public synchronized void counted(long doneItems) {
+        done = doneItems;
         show();
     }
 
     /** Adds to the processed item and byte counts. */
-    public synchronized void add(long moreThings, long moreBytes) {
-        done += moreThings;
+    public synchronized void add(long moreItems, long moreBytes) {
+        done += moreItems;
         bytes += moreBytes;
         show();
     }
@@ -94,18 +94,18 @@ public final class Progress implements AutoCloseable {
 
     private synchronized void show() {
         Duration elapsed = screen.ticker().since(startNanos);
-        if (closed || elapsed.compareTo(FIRST) < 0) return;
+        if (closed || elapsed.compareTo(INITIAL_DELAY) < 0) return;
         boolean isFirst = shownNanos == startNanos;
-        Duration pause = screen.pause(isForProgram);
-        if (screen.ticker().since(shownNanos).compareTo(isFirst && pause.compareTo(FIRST) < 0 ? FIRST : pause) < 0) return;
-        screen.show(new ProgressState(what, things, done, all, bytes, allBytes, elapsed), isForProgram);
+        Duration interval = screen.updateInterval(isJson);
+        if (screen.ticker().since(shownNanos).compareTo(isFirst && interval.compareTo(INITIAL_DELAY) < 0 ? INITIAL_DELAY : interval) < 0) return;
+        screen.show(new ProgressState(label, unit, done, total, bytes, totalBytes, elapsed), isJson);
         shownNanos = screen.ticker().nanos();
     }
 
     /** Erases the progress line. */
     @Override
     public void close() {
-        repetition.stop();
+        refresher.stop();
         synchronized (this) {
             if (closed) return;
             closed = true;

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
  * file or pipe it appends lines. Thread-safe.
  */
 public final class ProgressScreen {
-    private static final String START_OF_EMPTY_LINE = "\r\u001b[K";
+    private static final String CLEAR_LINE = "\r\u001b[K";
     /** Disables line wrapping, since a wrapped line could not be erased. */
-    private static final String CUT = "\u001b[?7l";
+    private static final String NO_WRAP = "\u001b[?7l";
     private static final String WRAP = "\u001b[?7h";
 
-    private static final Duration IN_PLACE = Duration.ofMillis(200);
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
+    private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
     /** Update interval for JSON output, which an application relays to its user. */
-    private static final Duration BETWEEN_JSON = Duration.ofSeconds(1);
+    private static final Duration JSON_INTERVAL = Duration.ofSeconds(1);
 
     private final PrintStream err;
     private final BooleanSupplier onTerminal;
@@ -56,12 +56,12 @@ public final class ProgressScreen {
      * @param unit what is counted, e.g. "files"; empty to count only bytes
      * @param isJson whether lines written to a file or pipe are JSON
      */
-    public Progress start(String what, String things, boolean isForProgram) {
-        return new Progress(this, what, things, isForProgram);
+    public Progress start(String label, String unit, boolean isJson) {
+        return new Progress(this, label, unit, isJson);
     }
 
     /** Wraps a stream to the same terminal so that the progress line is erased before other text is written. */
-    public OutputStream beside(OutputStream stream) {
+    public OutputStream wrap(OutputStream stream) {
         return new FilterOutputStream(stream) {
             @Override
             public void write(int one) throws IOException {
@@ -72,12 +72,12 @@ public final class ProgressScreen {
             public void write(byte[] bytes, int from, int length) throws IOException {
                 // Servers never show progress; skip the lock so that their streams never block each other.
                 if (open == 0) out.write(bytes, from, length);
-                else writeAlone(out, bytes, from, length);
+                else eraseAndWrite(out, bytes, from, length);
             }
         };
     }
 
-    private synchronized void writeAlone(OutputStream out, byte[] bytes, int from, int length) throws IOException {
+    private synchronized void eraseAndWrite(OutputStream out, byte[] bytes, int from, int length) throws IOException {
         erase();
         out.write(bytes, from, length);
     }
@@ -87,9 +87,9 @@ public final class ProgressScreen {
     }
 
     /** Returns the interval between updates. */
-    Duration pause(boolean isForProgram) {
-        if (isTerminal()) return IN_PLACE;
-        return isForProgram ? BETWEEN_JSON : BETWEEN_LINES;
+    Duration updateInterval(boolean isJson) {
+        if (isTerminal()) return TERMINAL_INTERVAL;
+        return isJson ? JSON_INTERVAL : LINE_INTERVAL;
     }
 
     private synchronized boolean isTerminal() {
@@ -101,12 +101,12 @@ public final class ProgressScreen {
         open++;
     }
 
-    synchronized void show(ProgressState state, boolean isForProgram) {
+    synchronized void show(ProgressState state, boolean isJson) {
         if (isTerminal()) {
-            err.print(START_OF_EMPTY_LINE + CUT + state.text() + WRAP);
+            err.print(CLEAR_LINE + NO_WRAP + state.text() + WRAP);
             shown = true;
         } else {
-            err.println(isForProgram ? state.json() : state.text());
+            err.println(isJson ? state.json() : state.text());
         }
         err.flush();
     }
@@ -119,7 +119,7 @@ public final class ProgressScreen {
     @GuardedBy("this")
     private void erase() {
         if (!shown) return;
-        err.print(START_OF_EMPTY_LINE);
+        err.print(CLEAR_LINE);
         err.flush();
         shown = false;
     }

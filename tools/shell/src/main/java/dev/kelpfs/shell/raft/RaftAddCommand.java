@@ -19,7 +19,7 @@ public final class RaftAddCommand implements ShellCommand {
             Flag.text("address", "", "its gRPC address, if not on the default port"),
             Flag.toggle("voter", true, "add as a voter; all Kelp masters are voters")));
 
-    private static final Duration CHANGE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public String name() {
@@ -46,7 +46,7 @@ public final class RaftAddCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         ServerAddress requestedMaster = RaftMembers.requestedMaster(run);
         if (!run.flags().isOn("voter")) {
             throw new CommandException("-voter=false is not supported: every master becomes a voter once it has caught up");
@@ -54,7 +54,7 @@ public final class RaftAddCommand implements ShellCommand {
         RaftAddServerRequest request = RaftAddServerRequest.newBuilder()
                 .setId(requestedMaster.toString()).setAddress(run.flags().text("address")).setVoter(true).build();
         MasterRpc masters = run.session().masters();
-        masters.ask("adding master " + requestedMaster, CHANGE, stub -> stub.raftAddServer(request));
-        RaftMembers.ask(masters).print(run.out());
+        masters.callLeader("adding master " + requestedMaster, TIMEOUT, stub -> stub.raftAddServer(request));
+        RaftMembers.fetch(masters).print(run.out());
     }
 }

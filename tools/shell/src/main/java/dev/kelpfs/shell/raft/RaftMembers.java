@@ -18,8 +18,8 @@ record RaftMembers(List<Member> members) {
      */
     record Member(String id, String address, String suffrage, boolean leader) {}
 
-    static RaftMembers ask(MasterRpc masters) throws ServerCallException {
-        return new RaftMembers(masters.ask("listing masters", MasterRpc.SHORT,
+    static RaftMembers fetch(MasterRpc masters) throws ServerCallException {
+        return new RaftMembers(masters.callLeader("listing masters", MasterRpc.SHORT,
                         stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                 .getClusterServersList().stream()
                 .map(server -> new Member(server.getId(), server.getAddress(), server.getSuffrage(), server.getIsLeader()))
@@ -31,13 +31,13 @@ record RaftMembers(List<Member> members) {
         String id = run.required("id");
         try {
             return ServerAddress.parse(id);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException invalid) {
             throw new CommandException("-id must be a master's host:port, e.g. 10.0.0.4:9333, got \"" + id + "\"");
         }
     }
 
     /** Returns whether there are several masters and the given one is the leader. */
-    boolean leads(ServerAddress requestedMaster) {
+    boolean isLeader(ServerAddress requestedMaster) {
         return members.size() > 1
                 && members.stream().anyMatch(member -> member.leader && ServerAddress.parse(member.id).isSameServer(requestedMaster));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The {@code cluster.raft.ps} command. */
 public final class RaftPsCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORM));
+    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -34,9 +34,9 @@ public final class RaftPsCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
-        RaftMembers found = RaftMembers.ask(run.session().masters());
+        RaftMembers found = RaftMembers.fetch(run.session().masters());
         if (json) run.json(found.members());
         else found.print(run.out());
     }

@@ -18,7 +18,7 @@ public final class RaftRemoveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("id", "", "id of the master, as shown by cluster.raft.ps")));
 
-    private static final Duration CHANGE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public String name() {
@@ -45,18 +45,18 @@ public final class RaftRemoveCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         ServerAddress requestedMaster = RaftMembers.requestedMaster(run);
         RaftRemoveServerRequest request = RaftRemoveServerRequest.newBuilder().setId(requestedMaster.toString()).setForce(true).build();
         MasterRpc masters = run.session().masters();
-        if (RaftMembers.ask(masters).leads(requestedMaster)) handOver(masters);
-        masters.ask("removing master " + requestedMaster, CHANGE, stub -> stub.raftRemoveServer(request));
-        RaftMembers.ask(masters).print(run.out());
+        if (RaftMembers.fetch(masters).isLeader(requestedMaster)) transferLeadership(masters);
+        masters.callLeader("removing master " + requestedMaster, TIMEOUT, stub -> stub.raftRemoveServer(request));
+        RaftMembers.fetch(masters).print(run.out());
     }
 
     /** Transfers leadership before the leader is removed, so that the cluster does not have to wait for an election. */
-    private static void handOver(MasterRpc masters) throws ServerCallException {
-        masters.ask("leadership transfer", CHANGE,
+    private static void transferLeadership(MasterRpc masters) throws ServerCallException {
+        masters.callLeader("leadership transfer", TIMEOUT,
                 stub -> stub.raftLeadershipTransfer(RaftLeadershipTransferRequest.getDefaultInstance()));
     }
 }

@@ -18,7 +18,7 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
             Flag.text("id", "", "id of the new leader, as shown by cluster.raft.ps; defaults to any other master"),
             Flag.text("address", "", "gRPC address of the new leader; alternative to -id")));
 
-    private static final Duration CHANGE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Override
     public String name() {
@@ -44,13 +44,13 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         MasterRpc masters = run.session().masters();
         RaftLeadershipTransferRequest request = RaftLeadershipTransferRequest.newBuilder()
                 .setTargetId(run.flags().text("id")).setTargetAddress(run.flags().text("address")).build();
-        RaftMembers.ask(masters).print(run.out());
+        RaftMembers.fetch(masters).print(run.out());
         RaftLeadershipTransferResponse done =
-                masters.ask("leadership transfer", CHANGE, stub -> stub.raftLeadershipTransfer(request));
+                masters.callLeader("leadership transfer", TIMEOUT, stub -> stub.raftLeadershipTransfer(request));
         run.out().println("leadership transferred from " + done.getPreviousLeader() + " to " + done.getNewLeader());
     }
 }

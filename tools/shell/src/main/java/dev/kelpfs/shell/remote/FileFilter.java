@@ -46,8 +46,8 @@ final class FileFilter {
         String text = run.flags().text(flag);
         try {
             return text.isEmpty() ? path -> otherwise : FileSystems.getDefault().getPathMatcher("glob:" + text);
-        } catch (PatternSyntaxException wrong) {
-            throw new CommandException("-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new CommandException("-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + invalid.getMessage());
         }
     }
 

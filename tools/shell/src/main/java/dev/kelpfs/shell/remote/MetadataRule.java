@@ -37,6 +37,6 @@ final class MetadataRule {
 
     /** Returns whether a file came from remote storage and has not been modified locally. */
     static boolean isUnchanged(Entry file) {
-        return !file.getIsDirectory() && !RemoteMounts.isChangedHere(file);
+        return !file.getIsDirectory() && !RemoteMounts.hasLocalChanges(file);
     }
 }

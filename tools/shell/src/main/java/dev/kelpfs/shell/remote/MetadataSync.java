@@ -28,7 +28,7 @@ import java.util.Set;
 /** Syncs the entries under a mounted directory with the bucket listing, without fetching content. */
 final class MetadataSync {
     private static final int FILE_MODE = 0660;
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final RemoteStorage storage;
@@ -60,18 +60,18 @@ final class MetadataSync {
      */
     Map<Action, Integer> run(boolean deletes, Runnable watcher) throws IOException {
         storage.list(location.bucket(), location.key(), object -> {
-            take(object);
+            sync(object);
             watcher.run();
         });
         if (deletes) deleteVanished(directory);
         return counts;
     }
 
-    private void take(RemoteObject object) throws IOException {
-        String below = object.key().substring(location.key().length());
+    private void sync(RemoteObject object) throws IOException {
+        String relative = object.key().substring(location.key().length());
         // Some clients store an empty directory as a key with a trailing slash.
-        if (below.isEmpty() || below.endsWith("/")) return;
-        String path = directory + "/" + below;
+        if (relative.isEmpty() || relative.endsWith("/")) return;
+        String path = directory + "/" + relative;
         if (!isPath(path)) {
             count(Action.UNUSABLE);
             return;
@@ -112,10 +112,10 @@ final class MetadataSync {
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(of, last, "", PAGE);
+            page = filer.list(of, last, "", PAGE_SIZE);
             for (Entry entry : page) entries.put(entry.getName(), entry);
             if (!page.isEmpty()) last = page.getLast().getName();
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
         openDirectory = of;
         openEntries = entries;
         return entries;
@@ -151,8 +151,8 @@ final class MetadataSync {
         try {
             filer.delete(DeleteEntryRequest.newBuilder()
                     .setDirectory(of).setName(name).setIsDeleteData(true).addSignatures(RemoteMounts.SIGNATURE).build());
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.NOT_EMPTY) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
         }
     }
 }

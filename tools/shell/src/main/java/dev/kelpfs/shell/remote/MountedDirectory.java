@@ -20,7 +20,7 @@ import java.util.Map;
  * @param location the remote location; its key is the objects' key prefix, with a trailing slash unless empty
  */
 record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String path, Location location) {
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     /** An operation on a directory. */
     @FunctionalInterface
@@ -36,13 +36,13 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
 
     /** Runs a command on the directory given by {@code -dir}. */
     static void run(CommandRun run, Work work) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         run(run, List.of(path(run)), work);
     }
 
     /** Runs a command on the directory given by {@code -dir}, or on all mounts if it is empty. */
     static void runOnAll(CommandRun run, Work work) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         if (!run.flags().text("dir").isEmpty()) {
             run(run, List.of(path(run)), work);
             return;
@@ -81,7 +81,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
     }
 
     /** Syncs the entries with the remote storage and prints a summary. */
-    void syncNames(CommandRun run, boolean deletes) throws IOException, CommandException {
+    void syncMetadata(CommandRun run, boolean deletes) throws IOException, CommandException {
         try (RemoteStorage storage = definitions.open(location.storage()); Progress progress = run.progress("syncing metadata", "objects")) {
             Map<Action, Integer> counts = new MetadataSync(filer, storage, path, location).run(deletes, () -> progress.add(1, 0));
             run.out().println(path + ": " + counts.getOrDefault(Action.CREATE, 0) + " created, " + counts.getOrDefault(Action.UPDATE, 0) + " updated, " + counts.getOrDefault(Action.DELETE, 0) + " deleted, " + counts.getOrDefault(Action.SAME, 0) + " unchanged, " + counts.getOrDefault(Action.KEEP, 0) + " skipped (modified locally)");
@@ -109,12 +109,12 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(directory, last, "", PAGE);
+            page = filer.list(directory, last, "", PAGE_SIZE);
             for (Entry entry : page) {
                 last = entry.getName();
                 if (entry.getIsDirectory()) visit(directory + "/" + entry.getName(), visitor);
                 else visitor.visit(directory, entry);
             }
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
     }
 }

@@ -48,11 +48,11 @@ public final class RemoteCacheCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
         FileFilter filter = FileFilter.of(run);
-        boolean isDry = run.flags().isOn("dryRun");
+        boolean isDryRun = run.flags().isOn("dryRun");
         MountedDirectory.run(run, directory -> {
-            if (!isDry) directory.syncNames(run, run.flags().isOn("deleteLocalExtra"));
+            if (!isDryRun) directory.syncMetadata(run, run.flags().isOn("deleteLocalExtra"));
             if (!run.flags().isOn("cacheContent")) return;
-            if (isDry) directory.visit(missing(filter, (parent, file) -> run.out().println("CACHE: " + parent + "/" + file.getName())));
+            if (isDryRun) directory.visit(missing(filter, (parent, file) -> run.out().println("CACHE: " + parent + "/" + file.getName())));
             else fetch(run, directory, filter);
         });
     }
@@ -66,7 +66,7 @@ public final class RemoteCacheCommand implements ShellCommand {
         }));
         int[] fetched = new int[1];
         List<String> failed = new ArrayList<>();
-        try (Progress progress = run.progress("fetching", "files").of(all[0], all[1])) {
+        try (Progress progress = run.progress("fetching", "files").withTotal(all[0], all[1])) {
             directory.visit(missing(filter, (parent, file) -> {
                 String path = parent + "/" + file.getName();
                 run.out().println("CACHE: " + path);
@@ -87,8 +87,8 @@ public final class RemoteCacheCommand implements ShellCommand {
     /** Wraps a visitor so that it sees only matching files that are not cached. */
     private static MountedDirectory.FileVisitor missing(FileFilter filter, MountedDirectory.FileVisitor visitor) {
         return (parent, file) -> {
-            boolean isHere = file.getChunksCount() > 0 || file.getContent().size() > 0 || file.getRemoteEntry().getRemoteSize() == 0;
-            if (!isHere && filter.matches(file)) visitor.visit(parent, file);
+            boolean isCached = file.getChunksCount() > 0 || file.getContent().size() > 0 || file.getRemoteEntry().getRemoteSize() == 0;
+            if (!isCached && filter.matches(file)) visitor.visit(parent, file);
         };
     }
 }

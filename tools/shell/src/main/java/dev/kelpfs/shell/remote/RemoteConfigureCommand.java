@@ -78,13 +78,13 @@ public final class RemoteConfigureCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         FlagValues flags = run.flags();
         try {
             RemoteDefinitions definitions = new RemoteDefinitions(run.session().filer().client(), run.session().clock());
             String name = flags.text("name");
             if (name.isEmpty()) {
-                for (RemoteConf storage : definitions.storages()) run.json(shown(storage));
+                for (RemoteConf storage : definitions.storages()) run.json(redacted(storage));
                 return;
             }
             if (!name.matches("[A-Za-z][A-Za-z0-9]*")) {
@@ -126,17 +126,17 @@ public final class RemoteConfigureCommand implements ShellCommand {
         try {
             RemoteStorages.open(storage, EndpointPolicy.ANY).close();
             return storage;
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException("invalid remote storage configuration: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("invalid remote storage configuration: " + invalid.getMessage());
         }
     }
 
-    private static Map<String, Object> shown(RemoteConf storage) {
-        Map<String, Object> shown = new LinkedHashMap<>();
+    private static Map<String, Object> redacted(RemoteConf storage) {
+        Map<String, Object> redacted = new LinkedHashMap<>();
         storage.getAllFields().forEach((field, value) -> {
             String last = field.getName().substring(field.getName().lastIndexOf('_') + 1);
-            shown.put(field.getName(), SECRETS.contains(last) && !field.getName().endsWith("project_id") ? "***" : value);
+            redacted.put(field.getName(), SECRETS.contains(last) && !field.getName().endsWith("project_id") ? "***" : value);
         });
-        return shown;
+        return redacted;
     }
 }

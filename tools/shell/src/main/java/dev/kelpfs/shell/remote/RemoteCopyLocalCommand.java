@@ -48,7 +48,7 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         FileFilter filter = FileFilter.of(run);
         String directory = MountedDirectory.path(run);
         try (BucketUpdate update = BucketUpdate.of(
@@ -72,17 +72,17 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
         void run(String path) throws IOException;
     }
 
-    private static int each(CommandRun run, String what, List<String> paths, Work work, List<String> failed) {
+    private static int each(CommandRun run, String label, List<String> paths, Work work, List<String> failed) {
         int done = 0;
-        try (Progress progress = run.progress(what, "files").of(paths.size(), 0)) {
+        try (Progress progress = run.progress(label, "files").withTotal(paths.size(), 0)) {
             for (String path : paths) {
-                run.out().println(what + ": " + path);
+                run.out().println(label + ": " + path);
                 if (run.flags().isOn("dryRun")) continue;
                 try {
                     work.run(path);
                     done++;
-                } catch (IOException refused) {
-                    run.err().println(path + ": " + refused.getMessage());
+                } catch (IOException rejected) {
+                    run.err().println(path + ": " + rejected.getMessage());
                     failed.add(path);
                 }
                 progress.add(1, 0);

@@ -26,7 +26,7 @@ import java.util.Optional;
 /** The remote storage and mount configuration under a filer's {@code /etc/remote}. */
 final class RemoteDefinitions {
     private static final int MODE = 0600;
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final InstantSource clock;
@@ -38,7 +38,7 @@ final class RemoteDefinitions {
 
     List<RemoteConf> storages() throws IOException {
         List<RemoteConf> storages = new ArrayList<>();
-        for (Entry file : filer.list(RemoteMounts.DIRECTORY, "", "", PAGE)) {
+        for (Entry file : filer.list(RemoteMounts.DIRECTORY, "", "", PAGE_SIZE)) {
             if (file.getName().endsWith(RemoteMounts.CONFIGURATION_SUFFIX)) storages.add(parse(file));
         }
         return storages;
@@ -47,8 +47,8 @@ final class RemoteDefinitions {
     private static RemoteConf parse(Entry file) throws IOException {
         try {
             return RemoteConf.parseFrom(file.getContent());
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + damaged.getMessage(), damaged);
+        } catch (InvalidProtocolBufferException corrupt) {
+            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(), corrupt);
         }
     }
 

@@ -35,11 +35,11 @@ public final class RemoteMetaSyncCommand implements ShellCommand {
                 Flag.text("dir", "", "mounted directory or one of its subdirectories"),
                 Flag.toggle("delete", true, "also delete local files whose remote objects were deleted"),
                 Flag.toggle("statFiles", false, "look up the content encoding of each new object")
-                        .later("content encoding lookup; gzip-encoded objects are read as gzip data")));
+                        .ignored("content encoding lookup; gzip-encoded objects are read as gzip data")));
     }
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        MountedDirectory.run(run, directory -> directory.syncNames(run, run.flags().isOn("delete")));
+        MountedDirectory.run(run, directory -> directory.syncMetadata(run, run.flags().isOn("delete")));
     }
 }

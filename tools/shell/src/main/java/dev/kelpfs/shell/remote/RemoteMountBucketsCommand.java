@@ -54,16 +54,16 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        run.refuseArguments();
+        run.rejectArguments();
         FilerClient filer = run.session().filer().client();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.session().clock());
         String storage = run.required("remote");
         Map<String, String> bucketsByPath = new TreeMap<>();
         try (RemoteStorage remote = definitions.open(storage)) {
-            PathMatcher wanted = wanted(run.flags().text("bucketPattern"));
+            PathMatcher matcher = matcher(run.flags().text("bucketPattern"));
             String parent = filer.configuration().getDirBuckets();
             for (String bucket : remote.buckets()) {
-                if (!wanted.matches(Path.of(bucket))) continue;
+                if (!matcher.matches(Path.of(bucket))) continue;
                 String name = run.flags().isOn("trimBucketSuffix") ? RANDOM_SUFFIX.matcher(bucket).replaceFirst("") : bucket;
                 String other = bucketsByPath.put(parent + "/" + name, bucket);
                 if (other != null) {
@@ -82,11 +82,11 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
         else if (!run.flags().isOn("apply")) run.out().println("dry run: nothing mounted; use -apply to mount the buckets");
     }
 
-    private static PathMatcher wanted(String pattern) throws CommandException {
+    private static PathMatcher matcher(String pattern) throws CommandException {
         try {
             return pattern.isEmpty() ? name -> true : FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-        } catch (PatternSyntaxException wrong) {
-            throw new CommandException("-bucketPattern is not a valid glob pattern (e.g. photos-*): " + wrong.getMessage());
+        } catch (PatternSyntaxException invalid) {
+            throw new CommandException("-bucketPattern is not a valid glob pattern (e.g. photos-*): " + invalid.getMessage());
         }
     }
 }

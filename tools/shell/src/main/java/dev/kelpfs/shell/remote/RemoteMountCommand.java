@@ -25,7 +25,7 @@ public final class RemoteMountCommand implements ShellCommand {
     /** File mode of a new directory. */
     private static final int DIRECTORY_MODE = 1 << 31 | 0771;
     /** Limits on the search for a probe file, which verifies that the filer can read the remote storage. */
-    private static final int PROBED_NAMES = 1000;
+    private static final int PROBED_ENTRIES = 1000;
     private static final int PROBED_DEPTH = 10;
     private static final long PROBED_BYTES = 1 << 20;
 
@@ -63,7 +63,7 @@ public final class RemoteMountCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         FilerClient filer = run.session().filer().client();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.session().clock());
         try {
@@ -101,10 +101,10 @@ public final class RemoteMountCommand implements ShellCommand {
         if (!mayHaveFiles && !filer.list(path, "", "", 1).isEmpty()) {
             throw new CommandException(path + " is not empty; use -nonempty to mount anyway and keep its files");
         }
-        makeDirectory(run, filer, path, location.getName());
+        createDirectory(run, filer, path, location.getName());
         definitions.mount(path, location);
         MountedDirectory directory = new MountedDirectory(filer, definitions, path, definitions.mounts().locate(path).orElseThrow());
-        directory.syncNames(run, false);
+        directory.syncMetadata(run, false);
         requireReadable(filer, path);
     }
 
@@ -126,21 +126,21 @@ public final class RemoteMountCommand implements ShellCommand {
     private static Optional<String> smallFile(FilerClient filer, String path) throws IOException {
         String directory = path;
         for (int depth = 0; depth < PROBED_DEPTH; depth++) {
-            List<Entry> names = filer.list(directory, "", "", PROBED_NAMES);
-            Optional<Entry> smallest = names.stream()
+            List<Entry> entries = filer.list(directory, "", "", PROBED_ENTRIES);
+            Optional<Entry> smallest = entries.stream()
                     .filter(entry -> !entry.getIsDirectory() && entry.getRemoteEntry().getRemoteSize() > 0)
                     .min(Comparator.comparingLong(entry -> entry.getRemoteEntry().getRemoteSize()));
             if (smallest.isPresent() && smallest.get().getRemoteEntry().getRemoteSize() <= PROBED_BYTES) {
                 return Optional.of(directory + "/" + smallest.get().getName());
             }
-            Optional<Entry> below = names.stream().filter(Entry::getIsDirectory).findFirst();
-            if (below.isEmpty()) return Optional.empty();
-            directory += "/" + below.get().getName();
+            Optional<Entry> subdirectory = entries.stream().filter(Entry::getIsDirectory).findFirst();
+            if (subdirectory.isEmpty()) return Optional.empty();
+            directory += "/" + subdirectory.get().getName();
         }
         return Optional.empty();
     }
 
-    private static void makeDirectory(CommandRun run, FilerClient filer, String path, String storage) throws IOException {
+    private static void createDirectory(CommandRun run, FilerClient filer, String path, String storage) throws IOException {
         if (filer.find(path).isPresent()) return;
         int slash = path.lastIndexOf('/');
         Instant now = run.session().clock().instant();

@@ -51,7 +51,7 @@ public final class RemoteUncacheCommand implements ShellCommand {
         FileFilter filter = FileFilter.of(run);
         MountedDirectory.runOnAll(run, directory -> {
             int[] freed = new int[1];
-            int[] onlyHere = new int[1];
+            int[] localOnly = new int[1];
             Map<String, String> objects = directory.objects();
             try (Progress progress = run.progress("scanning", "files")) {
                 directory.visit((parent, file) -> {
@@ -60,15 +60,15 @@ public final class RemoteUncacheCommand implements ShellCommand {
                             && file.getRemoteEntry().getLastLocalSyncTsNs() > 0;
                     if (!isInBoth || !filter.matches(file)) return;
                     if (!file.getRemoteEntry().getRemoteETag().equals(objects.get(parent + "/" + file.getName()))) {
-                        onlyHere[0]++;
+                        localOnly[0]++;
                         return;
                     }
                     directory.filer().update(request(parent, file));
                     freed[0]++;
                 });
             }
-            if (onlyHere[0] > 0) {
-                run.out().println("kept " + onlyHere[0] + " cached files whose content no longer exists in " + directory.location().storage() + "; see remote.meta.sync");
+            if (localOnly[0] > 0) {
+                run.out().println("kept " + localOnly[0] + " cached files whose content no longer exists in " + directory.location().storage() + "; see remote.meta.sync");
             }
             run.out().println(directory.path() + ": evicted " + freed[0] + " files; their content is now only in " + directory.location().storage());
         });

@@ -23,7 +23,7 @@ import java.util.Set;
 /** The {@code remote.unmount} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteUnmountCommand implements ShellCommand {
     private static final int MAX_LISTED = 10;
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     @Override
     public String name() {
@@ -59,14 +59,14 @@ public final class RemoteUnmountCommand implements ShellCommand {
                 throw new CommandException(directory.path() + " is not a mount point; unmount the mounted directory itself");
             }
             boolean isForced = run.flags().isOn("force");
-            Set<String> onlyHere = onlyHere(directory, isForced);
-            if (!onlyHere.isEmpty() && !isForced) {
-                throw new CommandException(onlyHere.size() + " files have local changes that were not written back, or were deleted or overwritten in " + directory.location().storage() + ", including " + String.join(", ", onlyHere.stream().limit(MAX_LISTED).toList()) + "; run weed filer.remote.sync, or use -force to unmount and keep them");
+            Set<String> localOnly = localOnly(directory, isForced);
+            if (!localOnly.isEmpty() && !isForced) {
+                throw new CommandException(localOnly.size() + " files have local changes that were not written back, or were deleted or overwritten in " + directory.location().storage() + ", including " + String.join(", ", localOnly.stream().limit(MAX_LISTED).toList()) + "; run weed filer.remote.sync, or use -force to unmount and keep them");
             }
             // Remove the mount first, so that the file deletions are not replicated to the remote storage.
             directory.definitions().unmount(directory.path());
             try (Progress progress = run.progress("removing", "entries")) {
-                remove(directory.filer(), directory.path(), onlyHere, progress);
+                remove(directory.filer(), directory.path(), localOnly, progress);
             }
         });
     }
@@ -76,7 +76,7 @@ public final class RemoteUnmountCommand implements ShellCommand {
      *
      * @param isForced whether to tolerate an unreachable remote storage
      */
-    private static Set<String> onlyHere(MountedDirectory directory, boolean isForced) throws IOException, CommandException {
+    private static Set<String> localOnly(MountedDirectory directory, boolean isForced) throws IOException, CommandException {
         Set<String> changed = new LinkedHashSet<>();
         Map<String, String> cached = new LinkedHashMap<>();
         directory.visit((parent, file) -> {
@@ -102,15 +102,15 @@ public final class RemoteUnmountCommand implements ShellCommand {
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(directory, last, "", PAGE);
+            page = filer.list(directory, last, "", PAGE_SIZE);
             for (Entry entry : page) {
                 last = entry.getName();
                 if (entry.getIsDirectory()) remove(filer, directory + "/" + entry.getName(), kept, progress);
-                boolean isThere = MetadataRule.isUnchanged(entry) && !kept.contains(directory + "/" + entry.getName());
-                if (entry.getIsDirectory() || isThere) delete(filer, directory, entry);
+                boolean existsRemotely = MetadataRule.isUnchanged(entry) && !kept.contains(directory + "/" + entry.getName());
+                if (entry.getIsDirectory() || existsRemotely) delete(filer, directory, entry);
                 progress.add(1, 0);
             }
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
     }
 
     private static void delete(FilerClient filer, String directory, Entry entry) throws IOException {
@@ -120,8 +120,8 @@ public final class RemoteUnmountCommand implements ShellCommand {
                     .setDirectory(directory).setName(entry.getName()).setIsDeleteData(true)
                     .setIfNotModifiedAfter(entry.getIsDirectory() ? 0 : entry.getAttributes().getMtime())
                     .addSignatures(RemoteMounts.SIGNATURE).build());
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.NOT_EMPTY) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
         }
     }
 }

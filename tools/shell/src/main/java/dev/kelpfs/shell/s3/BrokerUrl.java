@@ -57,7 +57,7 @@ final class BrokerUrl {
             URI url = new URI(text);
             boolean isPlain = url.getRawQuery() == null && url.getRawFragment() == null && (hasPath || url.getRawPath().length() < 2);
             if (url.getHost() != null && schemes.contains(url.getScheme()) && isPlain) return url;
-        } catch (URISyntaxException wrong) {
+        } catch (URISyntaxException invalid) {
             // Drop the exception: its message contains the whole URL, and the one below is sufficient.
         }
         throw new CommandException("-url must have the form " + schemes.getFirst() + "://user:password@host:port" + (hasPath ? "/virtual-host" : "") + "; use " + schemes.getLast() + ":// for TLS");

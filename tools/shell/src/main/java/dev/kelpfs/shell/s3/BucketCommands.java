@@ -35,7 +35,7 @@ public final class BucketCommands {
     public static List<ShellCommand> all() {
         return List.of(
                 new SimpleCommand("s3.bucket.list", "list buckets", "Lists all buckets with their size, quota and owner.",
-                        List.of(CommandRun.FORM), BucketCommands::list),
+                        List.of(CommandRun.FORMAT), BucketCommands::list),
                 new SimpleCommand("s3.bucket.create", "create a bucket",
                         "Creates a bucket. -withLock enables Object Lock and versioning.\nExample:" + " s3.bucket.create -name=pictures -owner=anna",
                         List.of(NAME, Flag.text("owner", "", "user that owns the bucket"),
@@ -63,7 +63,7 @@ public final class BucketCommands {
         Map<String, CollectionTotals.Total> sizes = new HashMap<>();
         String group = run.session().filerGroup().isEmpty() ? "" : run.session().filerGroup() + "_";
         for (CollectionTotals.Total total : CollectionTotals.of(
-                ClusterTopology.ask(run.session().masters()), CollectionListCommand.names(run.session().masters()))) {
+                ClusterTopology.fetch(run.session().masters()), CollectionListCommand.names(run.session().masters()))) {
             if (total.collection().startsWith(group)) sizes.put(total.collection().substring(group.length()), total);
         }
         return sizes;

@@ -20,7 +20,7 @@ final class Buckets {
     static final String OWNER = "Seaweed-X-Amz-Owner";
     static final String VERSIONING = "Seaweed-X-Amz-Versioning";
     static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final String directory;
@@ -53,12 +53,12 @@ final class Buckets {
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(directory, last, "", PAGE);
+            page = filer.list(directory, last, "", PAGE_SIZE);
             for (Entry entry : page) {
                 last = entry.getName();
                 if (entry.getIsDirectory() && !last.startsWith(".")) buckets.add(entry);
             }
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
         return buckets;
     }
 

@@ -28,9 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class EventCommands {
     private static final String DIRECTORY = "/etc/s3/events";
     private static final String DELIVERIES = "/etc/s3/event-deliveries";
-    private static final String END = ".json";
+    private static final String SUFFIX = ".json";
     private static final int MODE = 0600;
-    private static final int PAGE = 1000;
+    private static final int PAGE_SIZE = 1000;
     private static final String RULES = "s3-bucket-notification-configuration-xml";
 
     /** The settings of each target type, named as in {@code notification.toml}. */
@@ -42,7 +42,7 @@ public final class EventCommands {
                     "hosts", "subject", "username", "password", "token", "tls_enabled", "tls_ca_cert", "tls_client_cert", "tls_client_key"),
             "amqp", List.of("hosts", "exchange", "routing_key", "virtual_host", "username", "password", "tls_enabled", "tls_ca_cert",
                     "tls_client_cert", "tls_client_key"));
-    private static final Map<String, List<String>> NEEDED = Map.of(
+    private static final Map<String, List<String>> REQUIRED = Map.of(
             "webhook", List.of("endpoint"), "kafka", List.of("hosts", "topic"), "nats", List.of("hosts", "subject"),
             "amqp", List.of("hosts"));
     private static final List<Flag> FLAGS = List.of(
@@ -75,7 +75,7 @@ public final class EventCommands {
                 Flag.text("name", "", "target name; letters, digits, - and _ only"),
                 Flag.text("kind", "webhook", "webhook, kafka, nats or amqp"),
                 Flag.text("url", "", "nats, amqp: connection URL with broker, credentials and TLS, e.g." + " amqps://user:password@host/virtual-host"),
-                Flag.toggle("delete", false, "delete the target"), CommandRun.FORM);
+                Flag.toggle("delete", false, "delete the target"), CommandRun.FORMAT);
         return List.of(new SimpleCommand("s3.events", "configure or list bucket event notification targets",
                 """
                 Creates or replaces a target (a webhook or message broker) for bucket event notifications. Without -name,
@@ -113,21 +113,21 @@ public final class EventCommands {
             }
             json.putIfAny(flag.name(), parts.getOrDefault(flag.name(), value));
         }
-        for (String needed : NEEDED.getOrDefault(kind, List.of())) {
-            if (!parts.containsKey(needed)) run.required(needed);
+        for (String setting : REQUIRED.getOrDefault(kind, List.of())) {
+            if (!parts.containsKey(setting)) run.required(setting);
         }
         ByteString content = ByteString.copyFromUtf8(json.toString());
         long now = run.session().clock().instant().getEpochSecond();
         // Delivery starts from the target's creation time, so preserve it across updates.
-        long made = filer.find(path(name)).map(old -> old.getAttributes().getCrtime()).orElse(now);
+        long created = filer.find(path(name)).map(old -> old.getAttributes().getCrtime()).orElse(now);
         filer.create(CreateEntryRequest.newBuilder().setDirectory(DIRECTORY).setEntry(Entry.newBuilder()
-                .setName(name + END).setContent(content).setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(MODE).setMtime(now).setCrtime(made).setFileSize(content.size()))).build());
+                .setName(name + SUFFIX).setContent(content).setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(MODE).setMtime(now).setCrtime(created).setFileSize(content.size()))).build());
         run.out().println(arn(name, kind));
     }
 
     private static String path(String name) {
-        return DIRECTORY + "/" + name + END;
+        return DIRECTORY + "/" + name + SUFFIX;
     }
 
     private static String arn(String name, String kind) {
@@ -142,7 +142,7 @@ public final class EventCommands {
         if (!using.isEmpty()) {
             throw new CommandException("target " + name + " is still used by buckets " + String.join(", ", using) + "; update them first with aws s3api put-bucket-notification-configuration");
         }
-        remove(filer, DIRECTORY, name + END);
+        remove(filer, DIRECTORY, name + SUFFIX);
         remove(filer, DELIVERIES, name);
         remove(filer, DELIVERIES, name + ".buckets");
     }
@@ -153,9 +153,9 @@ public final class EventCommands {
 
     private static void list(CommandRun run, FilerClient filer) throws CommandException, IOException {
         long latest = filer.latestChangeNanos();
-        for (Entry file : filer.list(DIRECTORY, "", "", PAGE)) {
-            if (!file.getName().endsWith(END)) continue;
-            String name = file.getName().substring(0, file.getName().length() - END.length());
+        for (Entry file : filer.list(DIRECTORY, "", "", PAGE_SIZE)) {
+            if (!file.getName().endsWith(SUFFIX)) continue;
+            String name = file.getName().substring(0, file.getName().length() - SUFFIX.length());
             Map<String, Object> shown = new LinkedHashMap<>();
             settings(name, file).forEach((key, value) -> {
                 String setting = String.valueOf(key);
@@ -178,8 +178,8 @@ public final class EventCommands {
     private static Map<?, ?> settings(String name, Entry file) throws CommandException {
         try {
             return new JsonMapper().readValue(file.getContent().toStringUtf8(), Map.class);
-        } catch (JacksonException damaged) {
-            throw new CommandException(path(name) + " is not valid JSON: " + damaged.getMessage());
+        } catch (JacksonException corrupt) {
+            throw new CommandException(path(name) + " is not valid JSON: " + corrupt.getMessage());
         }
     }
 

@@ -68,7 +68,7 @@ final class VersionsAudit {
                 Example: s3.versions.audit -prefix=pictures/2026 -heal""",
                 List.of(Flag.text("prefix", "", "bucket, or a directory within it; defaults to all buckets"),
                         Flag.toggle("v", false, "also list clean objects"),
-                        Flag.toggle("heal", false, "repair the problems found"), CommandRun.FORM),
+                        Flag.toggle("heal", false, "repair the problems found"), CommandRun.FORMAT),
                 VersionsAudit::run);
     }
 
@@ -82,7 +82,7 @@ final class VersionsAudit {
         }
         try (Progress progress = run.progress("scanning", "entries")) {
             new EntryWalk(audit.buckets.filer(), progress).below(directory, (parent, entry) -> {
-                if (audit.isOfVersions(parent, entry)) audit.check(parent, entry, showsAll);
+                if (audit.isVersionsDirectory(parent, entry)) audit.check(parent, entry, showsAll);
             });
         }
         Map<String, Integer> totals = new TreeMap<>();
@@ -100,7 +100,7 @@ final class VersionsAudit {
      * Returns whether an entry is a versions directory. Buckets and some objects are also directories and may have the
      * same suffix.
      */
-    private boolean isOfVersions(String parent, Entry entry) {
+    private boolean isVersionsDirectory(String parent, Entry entry) {
         boolean isObject = entry.getChunksCount() > 0 || !entry.getContent().isEmpty() || !entry.getAttributes().getMime().isEmpty()
                 || OBJECT.stream().anyMatch(entry::containsExtended);
         return entry.getIsDirectory() && entry.getName().endsWith(SUFFIX) && !isObject && !parent.equals(buckets.directory());
@@ -139,19 +139,19 @@ final class VersionsAudit {
                 }
             }
             return true;
-        } catch (FilerException refused) {
-            if (refused.reason() != Reason.NOT_EMPTY && refused.reason() != Reason.PRECONDITION_FAILED) throw refused;
+        } catch (FilerException rejected) {
+            if (rejected.reason() != Reason.NOT_EMPTY && rejected.reason() != Reason.PRECONDITION_FAILED) throw rejected;
             return false;
         }
     }
 
     private static UpdateEntryRequest withoutLatest(String parent, Entry folder) {
-        Map<String, ByteString> said = new TreeMap<>();
+        Map<String, ByteString> pointer = new TreeMap<>();
         folder.getExtendedMap().forEach((name, value) -> {
-            if (name.startsWith(LATEST)) said.put(name, value);
+            if (name.startsWith(LATEST)) pointer.put(name, value);
         });
         Entry.Builder changed = folder.toBuilder();
-        said.keySet().forEach(changed::removeExtended);
-        return UpdateEntryRequest.newBuilder().setDirectory(parent).setEntry(changed).putAllExpectedExtended(said).build();
+        pointer.keySet().forEach(changed::removeExtended);
+        return UpdateEntryRequest.newBuilder().setDirectory(parent).setEntry(changed).putAllExpectedExtended(pointer).build();
     }
 }

@@ -27,7 +27,7 @@ public final class LockCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         run.session().lock().acquire(line -> run.err().println(line));
     }
 }

@@ -36,6 +36,6 @@ public final class SleepCommand implements ShellCommand {
         if (seconds < 1 || seconds > MAX_SECONDS) {
             throw new CommandException("expected a number of seconds between 1 and " + MAX_SECONDS + ", got \"" + text + "\"");
         }
-        run.session().pause().of(Duration.ofSeconds(seconds));
+        run.session().pause().sleep(Duration.ofSeconds(seconds));
     }
 }

@@ -24,7 +24,7 @@ public final class UnlockCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         run.session().lock().release();
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param mode file permissions
  */
 public record SharedSettings(FilerClient filer, String path, int mode) {
-    private static final int ATTEMPTS = 20;
+    private static final int MAX_ATTEMPTS = 20;
 
     /** An update to the whole content, which may be retried against newer content. */
     @FunctionalInterface
@@ -33,7 +33,7 @@ public record SharedSettings(FilerClient filer, String path, int mode) {
          * @param current the current content; empty if the file does not exist
          * @return the new content; nothing is stored if it is unchanged
          */
-        byte[] of(byte[] now) throws CommandException, IOException;
+        byte[] of(byte[] current) throws CommandException, IOException;
     }
 
     public byte[] read() throws IOException {
@@ -43,16 +43,16 @@ public record SharedSettings(FilerClient filer, String path, int mode) {
     public void change(Change change) throws CommandException, IOException {
         for (int attempt = 1; ; attempt++) {
             Optional<Entry> file = filer.find(path);
-            byte[] now = content(file);
-            byte[] next = change.of(now);
-            if (Arrays.equals(now, next)) return;
+            byte[] current = content(file);
+            byte[] next = change.of(current);
+            if (Arrays.equals(current, next)) return;
             Entry.Builder attributes = Entry.newBuilder();
             attributes.getAttributesBuilder().setFileMode(mode);
             try {
                 filer.data().storeIf(unchanged(file), path, new ByteArrayInputStream(next), attributes.build());
                 return;
-            } catch (FilerException refused) {
-                if (refused.reason() != Reason.PRECONDITION_FAILED || attempt == ATTEMPTS) throw refused;
+            } catch (FilerException rejected) {
+                if (rejected.reason() != Reason.PRECONDITION_FAILED || attempt == MAX_ATTEMPTS) throw rejected;
             }
         }
     }

@@ -22,24 +22,24 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
     }
 
     /** Fetches the whole topology from the master. */
-    public static ClusterTopology ask(MasterRpc masters) throws ServerCallException {
+    public static ClusterTopology fetch(MasterRpc masters) throws ServerCallException {
         return of(response(masters), VolumeFilter.OFF);
     }
 
     /** Returns the master's raw response. */
     public static VolumeListResponse response(MasterRpc masters) throws ServerCallException {
-        return masters.ask("listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
+        return masters.callLeader("listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
     }
 
     /** Returns the part of a response that matches a filter. Has no side effects. */
-    public static ClusterTopology of(VolumeListResponse answer, VolumeFilter filter) {
-        List<DataCenterView> centers = answer.getTopologyInfo().getDataCenterInfosList().stream()
-                .filter(center -> filter.takesDataCenter(center.getId()))
+    public static ClusterTopology of(VolumeListResponse response, VolumeFilter filter) {
+        List<DataCenterView> centers = response.getTopologyInfo().getDataCenterInfosList().stream()
+                .filter(center -> filter.acceptsDataCenter(center.getId()))
                 .map(center -> DataCenterView.of(center, filter))
                 .filter(center -> filter.isOff() || !center.racks().isEmpty())
                 .sorted(Comparator.comparing(DataCenterView::id))
                 .toList();
-        return new ClusterTopology(answer.getVolumeSizeLimitMb(), DiskUsage.of(answer.getTopologyInfo().getDiskInfosMap()), centers,
+        return new ClusterTopology(response.getVolumeSizeLimitMb(), DiskUsage.of(response.getTopologyInfo().getDiskInfosMap()), centers,
                 VolumeTotals.of(centers.stream().map(DataCenterView::sums)));
     }
 

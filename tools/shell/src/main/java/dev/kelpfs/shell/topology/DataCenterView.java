@@ -13,7 +13,7 @@ public record DataCenterView(String id, List<DiskUsage> usage, List<RackView> ra
 
     static DataCenterView of(DataCenterInfo center, VolumeFilter filter) {
         List<RackView> racks = center.getRackInfosList().stream()
-                .filter(rack -> filter.takesRack(rack.getId()))
+                .filter(rack -> filter.acceptsRack(rack.getId()))
                 .map(rack -> RackView.of(rack, filter))
                 .filter(rack -> filter.isOff() || !rack.nodes().isEmpty())
                 .sorted(Comparator.comparing(RackView::id))

@@ -41,28 +41,28 @@ public record DiskView(String type, long id, DiskUsage usage, List<VolumeRow> vo
 
     private static DiskView of(Map.Entry<String, DiskInfo> entry, int id, VolumeFilter filter) {
         DiskInfo disk = entry.getValue();
-        boolean alone = ids(disk).size() == 1;
+        boolean isOnlyDisk = ids(disk).size() == 1;
         List<VolumeRow> all = disk.getVolumeInfosList().stream()
                 .filter(volume -> volume.getDiskId() == id)
                 .map(VolumeRow::of)
                 .sorted(Comparator.comparingLong(VolumeRow::id))
                 .toList();
-        List<VolumeRow> volumes = all.stream().filter(filter::takes).toList();
-        List<EcRow> coded = disk.getEcShardInfosList().stream()
+        List<VolumeRow> volumes = all.stream().filter(filter::accepts).toList();
+        List<EcRow> ecRows = disk.getEcShardInfosList().stream()
                 .filter(volume -> volume.getDiskId() == id)
                 .map(EcRow::of)
-                .filter(filter::takes)
+                .filter(filter::accepts)
                 .sorted(Comparator.comparingLong(EcRow::id))
                 .toList();
-        VolumeTotals sums = VolumeTotals.of(volumes.stream().map(VolumeRow::sums)).plus(VolumeTotals.of(coded.stream().map(EcRow::sums)));
-        DiskUsage usage = alone ? DiskUsage.of(entry.getKey(), disk) : usage(entry.getKey(), disk, id, all);
-        return new DiskView(DiskUsage.typeName(entry.getKey()), Integer.toUnsignedLong(id), usage, volumes, coded, sums);
+        VolumeTotals sums = VolumeTotals.of(volumes.stream().map(VolumeRow::sums)).plus(VolumeTotals.of(ecRows.stream().map(EcRow::sums)));
+        DiskUsage usage = isOnlyDisk ? DiskUsage.of(entry.getKey(), disk) : usage(entry.getKey(), disk, id, all);
+        return new DiskView(DiskUsage.typeName(entry.getKey()), Integer.toUnsignedLong(id), usage, volumes, ecRows, sums);
     }
 
     private static DiskUsage usage(String type, DiskInfo disk, int id, List<VolumeRow> volumes) {
-        long most = disk.getMaxVolumeCountByDiskOrDefault(id, 0);
-        return new DiskUsage(DiskUsage.typeName(type), volumes.size(), most,
-                volumes.stream().filter(volume -> !volume.readOnly()).count(), Math.max(0, most - volumes.size()),
+        long maxVolumes = disk.getMaxVolumeCountByDiskOrDefault(id, 0);
+        return new DiskUsage(DiskUsage.typeName(type), volumes.size(), maxVolumes,
+                volumes.stream().filter(volume -> !volume.readOnly()).count(), Math.max(0, maxVolumes - volumes.size()),
                 volumes.stream().filter(volume -> !volume.remoteStorageName().isEmpty()).count());
     }
 }

@@ -26,14 +26,14 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
     private static String address(String text, int grpcPort) {
         try {
             return ServerAddress.parse(text, grpcPort).toString();
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException invalid) {
             return text;
         }
     }
 
     /** Returns whether the name is this server's id, or its address with or without the gRPC port. */
     public boolean isNamed(String name) {
-        return name.equals(id) || parsed(name).filter(wanted -> server().filter(wanted::isSameServer).isPresent()).isPresent();
+        return name.equals(id) || parsed(name).filter(candidate -> server().filter(candidate::isSameServer).isPresent()).isPresent();
     }
 
     /** Returns the server's address, or empty if the one reported by the master is invalid. */
@@ -44,7 +44,7 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
     private static Optional<ServerAddress> parsed(String text) {
         try {
             return Optional.of(ServerAddress.parse(text));
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

@@ -14,7 +14,7 @@ public record RackView(String id, List<DiskUsage> usage, List<NodeView> nodes, V
     static RackView of(RackInfo rack, VolumeFilter filter) {
         List<NodeView> nodes = rack.getDataNodeInfosList().stream()
                 .map(node -> NodeView.of(node, filter))
-                .filter(filter::takesNode)
+                .filter(filter::acceptsNode)
                 .filter(node -> filter.isOff() || !node.disks().isEmpty())
                 .sorted(Comparator.comparing(NodeView::id))
                 .toList();

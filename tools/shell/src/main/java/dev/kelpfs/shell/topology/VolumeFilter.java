@@ -27,17 +27,17 @@ public record VolumeFilter(
                 && dataNode.isEmpty();
     }
 
-    boolean takes(VolumeRow volume) {
+    boolean accepts(VolumeRow volume) {
         if (readOnly && !volume.readOnly()) return false;
         if (writable && (volume.readOnly() || volume.size() >= sizeLimitBytes)) return false;
-        return takes(volume.collection(), volume.id());
+        return accepts(volume.collection(), volume.id());
     }
 
-    boolean takes(EcRow volume) {
-        return !readOnly && !writable && takes(volume.collection(), volume.id());
+    boolean accepts(EcRow volume) {
+        return !readOnly && !writable && accepts(volume.collection(), volume.id());
     }
 
-    private boolean takes(String collection, long id) {
+    private boolean accepts(String collection, long id) {
         if (volumeId != 0 && volumeId != id) return false;
         return matchesCollection(collections, collection);
     }
@@ -53,17 +53,17 @@ public record VolumeFilter(
     }
 
     /** Returns whether the filter accepts volumes in this data center. */
-    public boolean takesDataCenter(String id) {
+    public boolean acceptsDataCenter(String id) {
         return dataCenter.isEmpty() || dataCenter.equals(id);
     }
 
     /** Returns whether the filter accepts volumes on a rack with this name. */
-    public boolean takesRack(String id) {
+    public boolean acceptsRack(String id) {
         return rack.isEmpty() || rack.equals(id);
     }
 
     /** Returns whether the filter accepts volumes on this server. */
-    public boolean takesNode(NodeView node) {
+    public boolean acceptsNode(NodeView node) {
         return dataNode.isEmpty() || node.isNamed(dataNode);
     }
 }

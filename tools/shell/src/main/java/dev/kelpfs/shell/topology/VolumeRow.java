@@ -25,8 +25,8 @@ public record VolumeRow(
     }
 
     /** Returns the number of replicas that its replication setting requires. */
-    public int copies() {
-        return ReplicaPlacement.parse(replicaPlacement).copies();
+    public int requiredReplicas() {
+        return ReplicaPlacement.parse(replicaPlacement).replicaCount();
     }
 
     VolumeTotals sums() {

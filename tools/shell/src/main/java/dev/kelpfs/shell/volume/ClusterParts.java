@@ -34,13 +34,13 @@ public final class ClusterParts {
     }
 
     static ReplicatedVolume volume(ClusterView cluster, String id) throws CommandException {
-        VolumeId wanted = new VolumeId((int) VolumeIdFlags.one(id));
-        return cluster.volume(wanted).orElseThrow(() -> new CommandException("volume " + wanted + " not found; run volume.list to see the available volumes"));
+        VolumeId volumeId = new VolumeId((int) VolumeIdFlags.one(id));
+        return cluster.volume(volumeId).orElseThrow(() -> new CommandException("volume " + volumeId + " not found; run volume.list to see the available volumes"));
     }
 
     static VolumeReplica replica(ClusterView cluster, ReplicatedVolume volume, String node) throws CommandException {
         StorageServer server = server(cluster, node);
-        return volume.replicas().stream().filter(copy -> copy.server().id().equals(server.id())).findFirst()
+        return volume.replicas().stream().filter(replica -> replica.server().id().equals(server.id())).findFirst()
                 .orElseThrow(() -> new CommandException("volume " + volume.id() + " is not on " + node + "; it is on "
                         + volume.servers().stream().map(StorageServer::id).collect(Collectors.joining(", "))));
     }

@@ -29,12 +29,12 @@ public final class PlannedSteps {
     /** The {@code -apply} flag of single-step commands, which defaults to true. */
     static final Flag APPLY = Flag.toggle("apply", true, "use -apply=false for a dry run");
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /**
      * Enough polls for a SeaweedFS master, which learns of changes from the next heartbeat; a Kelp master learns of
      * them immediately.
      */
-    private static final int MAX_CHECKS = 120;
+    private static final int MAX_POLLS = 120;
 
     private final CommandRun run;
     private final StepRunner steps;
@@ -100,10 +100,10 @@ public final class PlannedSteps {
     /** Fetches the current cluster state from the master. */
     public static ClusterView cluster(CommandRun run) throws ServerCallException, CommandException {
         try {
-            TopologyInfo answer = ClusterTopology.response(run.session().masters()).getTopologyInfo();
-            return ClusterView.of(answer, EcCluster.of(answer, new ReportedRatios(run.session().channels())).readable());
-        } catch (IllegalArgumentException unreadable) {
-            throw new CommandException("the master reported an invalid server address: " + unreadable.getMessage());
+            TopologyInfo topology = ClusterTopology.response(run.session().masters()).getTopologyInfo();
+            return ClusterView.of(topology, EcCluster.of(topology, new ReportedRatios(run.session().channels())).readable());
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("the master reported an invalid server address: " + invalid.getMessage());
         }
     }
 
@@ -154,7 +154,7 @@ public final class PlannedSteps {
 
     private List<Outcome> apply(PlanRunner runner, List<VolumeStep> plan) throws InterruptedException {
         try (Progress progress = run.progress("copying", "volumes")) {
-            progress.of(plan.size(), plan.stream().mapToLong(PlannedSteps::bytes).sum());
+            progress.withTotal(plan.size(), plan.stream().mapToLong(PlannedSteps::bytes).sum());
             return runner.run(plan, run::holdsLock, new Printer(progress));
         }
     }
@@ -168,13 +168,13 @@ public final class PlannedSteps {
         };
     }
 
-    private void end(List<VolumeStep> left, List<Outcome> failed, List<Row> rows) throws CommandException {
+    private void end(List<VolumeStep> remaining, List<Outcome> failed, List<Row> rows) throws CommandException {
         List<String> problems = new ArrayList<>();
-        for (VolumeStep step : left) {
-            Optional<String> why = failed.stream().filter(outcome -> outcome.step().volume().id().equals(step.volume().id()))
+        for (VolumeStep step : remaining) {
+            Optional<String> failure = failed.stream().filter(outcome -> outcome.step().volume().id().equals(step.volume().id()))
                     .map(Outcome::text).findFirst();
-            rows.add(Row.of(step, false, why.orElse(step.describe())));
-            problems.add(why.orElse(step.describe()));
+            rows.add(Row.of(step, false, failure.orElse(step.describe())));
+            problems.add(failure.orElse(step.describe()));
         }
         if (json) run.json(rows);
         else if (rows.isEmpty()) run.out().println("nothing to do");
@@ -184,10 +184,10 @@ public final class PlannedSteps {
     /** Waits until the master reflects the changes, since the next plan would otherwise repeat them. */
     private void awaitSeen(List<Outcome> outcomes) throws ServerCallException, CommandException, InterruptedException {
         List<VolumeStep> done = outcomes.stream().filter(Outcome::done).map(Outcome::step).toList();
-        for (int looks = 0; looks < MAX_CHECKS && !done.isEmpty(); looks++) {
+        for (int polls = 0; polls < MAX_POLLS && !done.isEmpty(); polls++) {
             ClusterView now = cluster(run);
             if (done.stream().allMatch(step -> isSeen(step, now))) return;
-            run.session().pause().of(BETWEEN_LOOKS);
+            run.session().pause().sleep(POLL_INTERVAL);
         }
     }
 
@@ -210,7 +210,7 @@ public final class PlannedSteps {
         }
 
         @Override
-        public void begun(VolumeStep step, Cancellation unused) {
+        public void started(VolumeStep step, Cancellation unused) {
             if (!json) run.out().println(step.describe());
         }
 

@@ -16,8 +16,8 @@ import java.util.Optional;
 /** Runs an operation on a volume that may have been moved or deleted since the command fetched the cluster state. */
 final class PresentVolume {
     /** SeaweedFS masters learn of a moved or deleted volume only from the next heartbeat. */
-    private static final int MAX_LOOKS = 12;
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final int MAX_POLLS = 12;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private PresentVolume() {}
 
@@ -35,12 +35,12 @@ final class PresentVolume {
     static <T> Optional<T> with(CommandRun run, ReplicatedVolume volume, Step<T> step)
             throws StepFailedException, CommandException, ServerCallException, InterruptedException {
         ReplicatedVolume current = volume;
-        for (int looks = 0; ; looks++) {
+        for (int polls = 0; ; polls++) {
             try {
                 return Optional.of(step.run(current));
             } catch (StepFailedException failed) {
-                if (looks == MAX_LOOKS || ErrorCode.of(failed) != ErrorCode.VOLUME_NOT_FOUND) throw failed;
-                run.session().pause().of(BETWEEN_LOOKS);
+                if (polls == MAX_POLLS || ErrorCode.of(failed) != ErrorCode.VOLUME_NOT_FOUND) throw failed;
+                run.session().pause().sleep(POLL_INTERVAL);
                 Optional<ReplicatedVolume> now = PlannedSteps.cluster(run).volume(volume.id());
                 if (now.isPresent()) current = now.get();
                 else if (isDeleted(run, volume.id())) return Optional.empty();
@@ -55,7 +55,7 @@ final class PresentVolume {
      */
     private static boolean isDeleted(CommandRun run, VolumeId volume) throws ServerCallException {
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
-        return run.session().masters().ask("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
+        return run.session().masters().callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList().stream()
                 .allMatch(found -> found.getLocationsCount() == 0 && SeaweedErrors.isUnknownVolume(found.getError()));
     }

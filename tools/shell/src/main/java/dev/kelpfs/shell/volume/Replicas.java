@@ -64,10 +64,10 @@ final class Replicas {
         Map<ServerAddress, List<Long>> volumes = new LinkedHashMap<>();
         Set<Long> missing = new TreeSet<>(ids);
         for (ServerAddress server : servers) {
-            List<Long> there = where(topology, volume -> ids.contains(volume.id())).stream()
+            List<Long> present = where(topology, volume -> ids.contains(volume.id())).stream()
                     .filter(replica -> replica.server().equals(server)).map(Replica::volume).distinct().toList();
-            there.forEach(missing::remove);
-            if (ids.isEmpty() || !there.isEmpty()) volumes.put(server, there);
+            present.forEach(missing::remove);
+            if (ids.isEmpty() || !present.isEmpty()) volumes.put(server, present);
         }
         if (!missing.isEmpty()) {
             throw new CommandException("volume " + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found" + (nodes.isEmpty() ? "" : " on " + nodes) + "; run volume.list to see the available volumes");
@@ -75,11 +75,11 @@ final class Replicas {
         return volumes;
     }
 
-    static List<Replica> where(ClusterTopology topology, Predicate<VolumeRow> wanted) {
+    static List<Replica> where(ClusterTopology topology, Predicate<VolumeRow> filter) {
         List<Replica> replicas = new ArrayList<>();
         topology.nodes().forEach(node -> node.server().ifPresent(server -> node.disks().stream()
                 .flatMap(disk -> disk.volumes().stream())
-                .filter(wanted)
+                .filter(filter)
                 .forEach(volume -> replicas.add(new Replica(volume.id(), server)))));
         return replicas;
     }

@@ -21,9 +21,9 @@ record ServerScrub(String server, long volumes, long files, List<Long> broken, L
         details = List.copyOf(details);
     }
 
-    static ServerScrub of(ServerAddress server, ScrubVolumeResponse answer) {
-        return new ServerScrub(server.toString(), answer.getTotalVolumes(), answer.getTotalFiles(),
-                answer.getBrokenVolumeIdsList().stream().map(Integer::toUnsignedLong).toList(), answer.getDetailsList(), "");
+    static ServerScrub of(ServerAddress server, ScrubVolumeResponse response) {
+        return new ServerScrub(server.toString(), response.getTotalVolumes(), response.getTotalFiles(),
+                response.getBrokenVolumeIdsList().stream().map(Integer::toUnsignedLong).toList(), response.getDetailsList(), "");
     }
 
     static ServerScrub failed(ServerAddress server, String error) {

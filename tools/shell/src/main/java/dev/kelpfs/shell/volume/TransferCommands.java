@@ -20,7 +20,7 @@ public final class TransferCommands {
             Flag.text("target", "", "target volume server, host:port"),
             Flag.text("volumeId", "", "volume id"),
             Flag.integer("ioBytePerSecond", 0, "rate limit in bytes per second; 0 uses the target's limit"),
-            PlannedSteps.APPLY, CommandRun.FORM);
+            PlannedSteps.APPLY, CommandRun.FORMAT);
 
     private TransferCommands() {}
 

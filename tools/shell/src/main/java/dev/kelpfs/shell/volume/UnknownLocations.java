@@ -20,19 +20,19 @@ final class UnknownLocations {
         List<DataCenterView> centers = whole.dataCenters();
         List<RackView> racks = centers.stream().flatMap(center -> center.racks().stream()).toList();
         List<String> warnings = new ArrayList<>();
-        if (centers.stream().noneMatch(center -> filter.takesDataCenter(center.id()))) {
+        if (centers.stream().noneMatch(center -> filter.acceptsDataCenter(center.id()))) {
             warnings.add(warning("data center", filter.dataCenter(), centers.stream().map(DataCenterView::id)));
         }
-        if (racks.stream().noneMatch(rack -> filter.takesRack(rack.id()))) {
+        if (racks.stream().noneMatch(rack -> filter.acceptsRack(rack.id()))) {
             warnings.add(warning("rack", filter.rack(), racks.stream().map(RackView::id)));
         }
-        if (whole.nodes().noneMatch(filter::takesNode)) {
+        if (whole.nodes().noneMatch(filter::acceptsNode)) {
             warnings.add(warning("volume server", filter.dataNode(), whole.nodes().map(NodeView::id)));
         }
         return centers.isEmpty() ? List.of() : warnings;
     }
 
-    private static String warning(String what, String wanted, Stream<String> known) {
-        return "warning: " + what + " " + wanted + " not found; available: " + String.join(", ", known.distinct().sorted().toList());
+    private static String warning(String kind, String name, Stream<String> known) {
+        return "warning: " + kind + " " + name + " not found; available: " + String.join(", ", known.distinct().sorted().toList());
     }
 }

@@ -23,7 +23,7 @@ public final class VolumeBalanceCommand implements ShellCommand {
             Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", 1, "number of parallel moves"),
             Flag.integer("ioBytePerSecond", 0, "rate limit per move in bytes per second; 0 uses the target's limit"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -50,7 +50,7 @@ public final class VolumeBalanceCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         String collection = run.flags().text("collection");
         Predicate<String> selected = name -> collection.equals(ALL) || name.equals(collection.equals("_default") ? "" : collection);
         if (!collection.equals(ALL)) KnownCollections.requireMatch(run, collection, selected);

@@ -5,7 +5,7 @@ import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.repair.step.CopyReconciler;
+import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
@@ -22,7 +22,7 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
             Flag.text("volumeId", "", "check only this volume"),
             Flag.toggle("apply", false, "repair the differences"),
             Flag.toggle("force", false, "legacy alias for -apply"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -53,17 +53,17 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();
         ClusterView cluster = PlannedSteps.cluster(run);
         String id = run.flags().text("volumeId");
         List<ReplicatedVolume> volumes = id.isEmpty() ? cluster.volumes() : List.of(ClusterParts.volume(cluster, id));
-        CopyReconciler reconciler = new CopyReconciler(run.session().channels(), run.session().random());
+        ReplicaReconciler reconciler = new ReplicaReconciler(run.session().channels(), run.session().random());
         List<Row> rows = new ArrayList<>();
         List<ReplicatedVolume> replicated = volumes.stream().filter(volume -> volume.replicas().size() > 1).toList();
-        try (Progress progress = run.progress("comparing", "volumes").of(replicated.size(), 0)) {
+        try (Progress progress = run.progress("comparing", "volumes").withTotal(replicated.size(), 0)) {
             for (ReplicatedVolume volume : replicated) {
                 if (apply && !run.holdsLock()) throw new CommandException(run.lockLost());
                 Optional<Row> row = check(run, reconciler, volume, apply);
@@ -83,16 +83,16 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
      *
      * @return empty if the volume was deleted concurrently
      */
-    private static Optional<Row> check(CommandRun run, CopyReconciler reconciler, ReplicatedVolume volume, boolean apply)
+    private static Optional<Row> check(CommandRun run, ReplicaReconciler reconciler, ReplicatedVolume volume, boolean apply)
             throws CommandException, ServerCallException, InterruptedException {
-        if (!volume.contradiction().isEmpty()) {
+        if (!volume.conflict().isEmpty()) {
             return Optional.of(new Row(volume.id().value(), false,
-                    "volume " + volume.id() + " has conflicting replicas: " + volume.contradiction()));
+                    "volume " + volume.id() + " has conflicting replicas: " + volume.conflict()));
         }
         try {
             return PresentVolume.with(run, volume, current -> reconciler.reconcile(
                             current.id(), current.servers().stream().map(StorageServer::address).toList(),
-                            apply ? CopyReconciler.Mode.RECONCILE : CopyReconciler.Mode.COMPARE))
+                            apply ? ReplicaReconciler.Mode.RECONCILE : ReplicaReconciler.Mode.COMPARE))
                     .map(result -> new Row(volume.id().value(), result.equal(), result.text()));
         } catch (StepFailedException failed) {
             return Optional.of(new Row(volume.id().value(), false, "volume " + volume.id() + ": " + failed.getMessage()));

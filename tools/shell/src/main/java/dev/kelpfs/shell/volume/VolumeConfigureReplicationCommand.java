@@ -53,7 +53,7 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         String changed = replication(run);
         String id = run.flags().text("volumeId");
         String pattern = run.flags().text("collectionPattern");
@@ -68,7 +68,7 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
                 if (!run.holdsLock()) throw new CommandException(run.lockLost());
                 VolumeConfigureRequest request =
                         VolumeConfigureRequest.newBuilder().setVolumeId(volume.id().bits()).setReplication(changed).build();
-                String error = run.session().volumeServers().ask("changing the replication of volume " + volume.id(), server.address(),
+                String error = run.session().volumeServers().send("changing the replication of volume " + volume.id(), server.address(),
                         MasterRpc.LONG, stub -> stub.volumeConfigure(request)).getError();
                 if (error.isEmpty()) run.out().println("set replication of volume " + volume.id() + " on " + server + " to " + changed);
                 else failures.add(server + ": " + error);
@@ -81,8 +81,8 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
     private static String replication(CommandRun run) throws CommandException {
         try {
             return ReplicaPlacement.parse(run.required("replication")).toString();
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException("-replication: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("-replication: " + invalid.getMessage());
         }
     }
 }

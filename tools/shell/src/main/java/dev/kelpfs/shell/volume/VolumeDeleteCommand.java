@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** The {@code volume.delete} command. */
 public final class VolumeDeleteCommand implements ShellCommand {
-    private static final Duration WITHOUT_LIMIT = Duration.ofHours(1);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),
@@ -56,14 +56,14 @@ public final class VolumeDeleteCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean apply = run.flags().isOn(PlannedSteps.APPLY.name());
         if (apply) run.requireLock();
         String node = run.required("node");
         long volume = VolumeIdFlags.one(run.required("volumeId"));
         Duration limit = run.flags().duration("timeout");
         if (limit.isNegative()) throw new CommandException("-timeout must not be negative");
-        ClusterTopology topology = ClusterTopology.ask(run.session().masters());
+        ClusterTopology topology = ClusterTopology.fetch(run.session().masters());
         Replica replica = Replicas.on(topology, node, volume);
         String others = Replicas.where(topology, row -> row.id() == volume).stream().map(Replica::server)
                 .filter(server -> !server.equals(replica.server())).map(String::valueOf).collect(Collectors.joining(", "));
@@ -75,11 +75,11 @@ public final class VolumeDeleteCommand implements ShellCommand {
             deleteSurplus(run, node);
             return;
         }
-        Duration longest = limit.isZero() ? WITHOUT_LIMIT : limit;
+        Duration timeout = limit.isZero() ? DEFAULT_TIMEOUT : limit;
         VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId((int) volume).build();
         VolumeServerRpc servers = run.session().volumeServers();
-        servers.ask("deleting volume " + volume, replica.server(), longest, stub -> stub.volumeDelete(request));
-        if (isThere(servers, replica)) {
+        servers.send("deleting volume " + volume, replica.server(), timeout, stub -> stub.volumeDelete(request));
+        if (exists(servers, replica)) {
             throw new CommandException("volume " + volume + " is still present on " + replica.server() + " after being deleted");
         }
         run.out().println("deleted volume " + volume + " from " + replica.server() + (others.isEmpty() ? ", which held the only replica" : ""));
@@ -93,24 +93,24 @@ public final class VolumeDeleteCommand implements ShellCommand {
         ClusterView cluster = PlannedSteps.cluster(run);
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         VolumeReplica surplus = ClusterParts.replica(cluster, volume, node);
-        List<VolumeReplica> kept = volume.replicas().stream().filter(copy -> !copy.equals(surplus)).toList();
+        List<VolumeReplica> kept = volume.replicas().stream().filter(other -> !other.equals(surplus)).toList();
         try {
-            if (!volume.contradiction().isEmpty()) throw new CommandException("volume " + volume.id() + ": " + volume.contradiction());
+            if (!volume.conflict().isEmpty()) throw new CommandException("volume " + volume.id() + ": " + volume.conflict());
             new PlannedSteps(run, 0, false).runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion"));
-        } catch (CommandException kind) {
-            throw new CommandException(kind.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
+        } catch (CommandException failed) {
+            throw new CommandException(failed.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
         }
     }
 
-    private static boolean isThere(VolumeServerRpc servers, Replica replica) throws ServerCallException {
+    private static boolean exists(VolumeServerRpc servers, Replica replica) throws ServerCallException {
         VolumeStatusRequest request = VolumeStatusRequest.newBuilder().setVolumeId((int) replica.volume()).build();
         try {
-            servers.ask("status request for volume " + replica.volume(), replica.server(), Duration.ofSeconds(10),
+            servers.send("status request for volume " + replica.volume(), replica.server(), Duration.ofSeconds(10),
                     stub -> stub.volumeStatus(request));
             return true;
-        } catch (ServerCallException refused) {
-            if (ErrorCode.of(refused) == ErrorCode.VOLUME_NOT_FOUND) return false;
-            throw refused;
+        } catch (ServerCallException rejected) {
+            if (ErrorCode.of(rejected) == ErrorCode.VOLUME_NOT_FOUND) return false;
+            throw rejected;
         }
     }
 }

@@ -52,7 +52,7 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();
         Duration quiet = run.flags().duration("quietFor");
@@ -62,7 +62,7 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         List<String> failures = new ArrayList<>();
         for (ReplicatedVolume volume : PlannedSteps.cluster(run).volumes()) {
             boolean chosen = VolumeFilter.matchesCollection(pattern, volume.collection().text())
-                    && volume.replicas().stream().allMatch(copy -> isEmpty(copy, latest));
+                    && volume.replicas().stream().allMatch(replica -> isEmpty(replica, latest));
             if (!chosen) continue;
             run.out().println("volume " + volume.id() + " is empty on " + volume.servers());
             if (apply) delete(run, volume, failures);
@@ -71,20 +71,20 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         if (!apply) run.out().println("dry run: nothing deleted; use -apply to delete the volumes");
     }
 
-    private static boolean isEmpty(VolumeReplica copy, long latest) {
-        return copy.bytes() <= SUPERBLOCK_BYTES && copy.modifiedEpochSeconds() > 0 && copy.modifiedEpochSeconds() <= latest;
+    private static boolean isEmpty(VolumeReplica replica, long latest) {
+        return replica.bytes() <= SUPERBLOCK_BYTES && replica.modifiedEpochSeconds() > 0 && replica.modifiedEpochSeconds() <= latest;
     }
 
     private static void delete(CommandRun run, ReplicatedVolume volume, List<String> failures) throws CommandException {
         VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId(volume.id().bits()).setOnlyEmpty(true).build();
-        for (VolumeReplica copy : volume.replicas()) {
+        for (VolumeReplica replica : volume.replicas()) {
             if (!run.holdsLock()) throw new CommandException(run.lockLost());
             try {
-                run.session().volumeServers().ask("deleting volume " + volume.id(), copy.server().address(), MasterRpc.LONG,
+                run.session().volumeServers().send("deleting volume " + volume.id(), replica.server().address(), MasterRpc.LONG,
                         stub -> stub.volumeDelete(request));
-                run.out().println("deleted volume " + volume.id() + " from " + copy.server());
-            } catch (ServerCallException refused) {
-                failures.add(String.valueOf(refused.getMessage()));
+                run.out().println("deleted volume " + volume.id() + " from " + replica.server());
+            } catch (ServerCallException rejected) {
+                failures.add(String.valueOf(rejected.getMessage()));
             }
         }
     }

@@ -30,7 +30,7 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
             Flag.integer("retry", 5, "number of times to retry a failed step"),
             Flag.integer("volumesPerStep", 0, "maximum number of volumes per round; 0 means unlimited"),
             Flag.toggle("verbose", false, "accepted for compatibility"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -59,7 +59,7 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         PlannedSteps steps = new PlannedSteps(run, 0, run.wantsJson());
         PlannedSteps.Planner planner = planner(run);
         if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
@@ -75,12 +75,12 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
         String pattern = run.flags().text("collectionPattern");
         if (!pattern.isEmpty()) KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
         boolean removes = run.flags().isOn("doDelete");
-        long most = run.flags().integer("volumesPerStep");
-        if (most < 0) throw new CommandException("-volumesPerStep must not be negative, got " + most);
+        long maxVolumes = run.flags().integer("volumesPerStep");
+        if (maxVolumes < 0) throw new CommandException("-volumesPerStep must not be negative, got " + maxVolumes);
         Predicate<ReplicatedVolume> selected = volume -> VolumeFilter.matchesCollection(pattern, volume.collection().text());
         return cluster -> RepairPlanner.plan(cluster, selected).stream()
                 .filter(step -> removes || !(step instanceof VolumeStep.Trim))
-                .limit(most == 0 ? Long.MAX_VALUE : most)
+                .limit(maxVolumes == 0 ? Long.MAX_VALUE : maxVolumes)
                 .toList();
     }
 

@@ -11,7 +11,7 @@ import dev.kelpfs.repair.orphan.OrphanSearch;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.AwayFiler;
+import dev.kelpfs.shell.cluster.OfflineFiler;
 import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
@@ -40,10 +40,10 @@ public final class VolumeFsckCommand implements ShellCommand {
             Flag.toggle("reallyDeleteFilerEntries", false, "with -findMissingChunksInFiler: delete files whose data is permanently lost"),
             Flag.toggle("skipEcVolumes", false, "accepted for compatibility; erasure-coded volumes are never scanned for orphans"),
             Flag.text("tempPath", "", "accepted for compatibility; no temporary files are written"),
-            Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration").refused("age filter for orphans"),
-            Flag.toggle("verifyNeedles", false, "also read file data").refused("content verification in this command (use volume.scrub)"),
+            Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration").rejected("age filter for orphans"),
+            Flag.toggle("verifyNeedles", false, "also read file data").rejected("content verification in this command (use volume.scrub)"),
             Flag.toggle("v", false, "list each orphan"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -73,7 +73,7 @@ public final class VolumeFsckCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         if (run.flags().isOn("findMissingChunksInFiler")) {
             findMissing(run);
             return;
@@ -82,19 +82,19 @@ public final class VolumeFsckCommand implements ShellCommand {
             throw new CommandException("-reallyDeleteFilerEntries requires -findMissingChunksInFiler");
         }
         if (run.flags().isOn("reallyDeleteFromVolume")) run.requireLock();
-        checkAllNamesAreServed(run, run.session().masters().filers());
+        checkAllStoresOnline(run, run.session().masters().filers());
         List<ReplicatedVolume> volumes = volumes(run);
         List<VolumeId> ids = volumes.stream().map(ReplicatedVolume::id).toList();
         try (ReferencedFiles references = new ReferencedFiles(ids, run.session().random())) {
             long files;
-            try (Progress progress = run.progress("scanning metadata", "chunks").of(ClusterTopology.ask(run.session().masters()).files(), 0)) {
+            try (Progress progress = run.progress("scanning metadata", "chunks").withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
                 files = new FilerReferences(run.session().filer().client(), references, progress).collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
             // The scan can take hours in a large cluster. A filer that went offline meanwhile would be missing from the
             // list of other filers.
             List<KnownNames> known = run.session().masters().filers();
-            if (run.flags().isOn("reallyDeleteFromVolume")) checkAllNamesAreServed(run, known);
+            if (run.flags().isOn("reallyDeleteFromVolume")) checkAllStoresOnline(run, known);
             for (ServerAddress other : run.session().filer().others(known)) {
                 try (FilerClient filer = run.session().filer().connect(other);
                         Progress progress = run.progress("scanning metadata on " + other, "chunks")) {
@@ -102,17 +102,17 @@ public final class VolumeFsckCommand implements ShellCommand {
                     if (!run.wantsJson()) run.out().println("filer " + other + " (separate metadata store) has " + more + " files");
                 }
             }
-            try (Progress progress = run.progress("comparing", "volumes").of(volumes.size(), 0)) {
+            try (Progress progress = run.progress("comparing", "volumes").withTotal(volumes.size(), 0)) {
                 findOrphans(run, volumes, references, progress);
             }
         }
     }
 
     /** Checks that no metadata store is offline, since the data of its files would look orphaned. */
-    private static void checkAllNamesAreServed(CommandRun run, List<KnownNames> known) throws CommandException {
-        List<AwayFiler> away = AwayFiler.of(known);
-        if (away.isEmpty()) return;
-        String reason = String.join("; ", away.stream().map(AwayFiler::toString).toList()) + ": its files' data would be treated as orphaned. Restart it, or if it is permanently gone, run" + " cluster.forget -filer=" + away.getFirst().filer();
+    private static void checkAllStoresOnline(CommandRun run, List<KnownNames> known) throws CommandException {
+        List<OfflineFiler> offline = OfflineFiler.of(known);
+        if (offline.isEmpty()) return;
+        String reason = String.join("; ", offline.stream().map(OfflineFiler::toString).toList()) + ": its files' data would be treated as orphaned. Restart it, or if it is permanently gone, run" + " cluster.forget -filer=" + offline.getFirst().filer();
         if (run.flags().isOn("reallyDeleteFromVolume")) throw new CommandException(reason);
         run.err().println(reason);
     }
@@ -178,7 +178,7 @@ public final class VolumeFsckCommand implements ShellCommand {
             else run.out().println(result.path() + ": " + result.problem());
             if (isDeleting && isDeleted(run, json, lost, result.path())) count[2]++;
         };
-        try (Progress progress = run.progress("checking", "chunks").of(ClusterTopology.ask(run.session().masters()).files(), 0)) {
+        try (Progress progress = run.progress("checking", "chunks").withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
             new FileVerification(filer, new ChunkCheck(run.session())).below("/", entry -> true, report.countedBy(progress));
         }
         if (!json) run.out().println("checked " + count[0] + " files, " + count[1] + " with missing data");

@@ -52,25 +52,25 @@ public final class VolumeGrowCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         String collection = run.required("collection");
         long count = run.flags().integer("count");
         if (count < 1 || count > MAX_VOLUMES) throw new CommandException("-count must be between 1 and " + MAX_VOLUMES + ", got " + count);
         MasterRpc masters = run.session().masters();
-        ClusterTopology before = ClusterTopology.ask(masters);
+        ClusterTopology before = ClusterTopology.fetch(masters);
         DiskView disk = before.nodes().flatMap(node -> node.disks().stream())
                 .filter(each -> each.volumes().stream().anyMatch(volume -> volume.collection().equals(collection))).findFirst()
                 .orElseThrow(() -> new CommandException("collection " + collection + " has no volume to copy the replication setting from;" + " see collection.list, or write a file to create the collection"));
-        VolumeRow like = disk.volumes().stream().filter(volume -> volume.collection().equals(collection)).findFirst().orElseThrow();
+        VolumeRow template = disk.volumes().stream().filter(volume -> volume.collection().equals(collection)).findFirst().orElseThrow();
         String type = run.flags().text("diskType");
         VolumeGrowRequest request = VolumeGrowRequest.newBuilder()
-                .setWritableVolumeCount((int) count).setCollection(collection).setReplication(like.replicaPlacement()).setTtl(like.ttl())
+                .setWritableVolumeCount((int) count).setCollection(collection).setReplication(template.replicaPlacement()).setTtl(template.ttl())
                 .setDiskType(type.isEmpty() ? disk.type() : type).setDataCenter(run.flags().text("dataCenter"))
                 .setRack(run.flags().text("rack")).setDataNode(run.flags().text("dataNode")).build();
-        masters.ask("creating volumes", MasterRpc.LONG, stub -> stub.volumeGrow(request));
-        Set<Long> made = ids(ClusterTopology.ask(masters), collection);
-        made.removeAll(ids(before, collection));
-        run.out().println("created " + made.size() + " volumes in collection " + collection + ": " + made.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        masters.callLeader("creating volumes", MasterRpc.LONG, stub -> stub.volumeGrow(request));
+        Set<Long> created = ids(ClusterTopology.fetch(masters), collection);
+        created.removeAll(ids(before, collection));
+        run.out().println("created " + created.size() + " volumes in collection " + collection + ": " + created.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
 
     private static Set<Long> ids(ClusterTopology topology, String collection) {

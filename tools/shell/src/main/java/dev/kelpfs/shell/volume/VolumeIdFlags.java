@@ -27,9 +27,9 @@ public final class VolumeIdFlags {
     public static long one(String text) throws CommandException {
         try {
             VolumeId.parse(text);
-            return known(Long.parseUnsignedLong(text));
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandException("-volumeId: " + wrong.getMessage());
+            return checkRange(Long.parseUnsignedLong(text));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("-volumeId: " + invalid.getMessage());
         }
     }
 
@@ -37,7 +37,7 @@ public final class VolumeIdFlags {
      * Rejects ids above 32 bits. They are truncated elsewhere, but here that would select a different volume than the
      * one typed.
      */
-    static long known(long id) throws CommandException {
+    static long checkRange(long id) throws CommandException {
         if (id < 1 || id > MAX_ID) {
             throw new CommandException("-volumeId must be between 1 and " + MAX_ID + ", got " + Long.toUnsignedString(id));
         }

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The {@code volume.list} command. */
 public final class VolumeListCommand implements ShellCommand {
-    private static final int BYTES_OF_MIB_SHIFT = 20;
+    private static final int MIB_SHIFT = 20;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.integer("v", TopologyText.ALL, "level of detail: 0 topology, 1 data centers, 2 racks, 3 servers, 4 disks, 5 volumes"),
@@ -25,7 +25,7 @@ public final class VolumeListCommand implements ShellCommand {
             Flag.text("dataCenter", "", "show only this data center"),
             Flag.text("rack", "", "show only this rack"),
             Flag.text("dataNode", "", "show only this server, by host:port or id"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -52,18 +52,18 @@ public final class VolumeListCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         int depth = depth(run.flags().integer("v"));
-        VolumeListResponse answer = ClusterTopology.response(run.session().masters());
-        VolumeFilter filter = filter(run.flags(), answer.getVolumeSizeLimitMb());
-        ClusterTopology topology = ClusterTopology.of(answer, filter);
+        VolumeListResponse response = ClusterTopology.response(run.session().masters());
+        VolumeFilter filter = filter(run.flags(), response.getVolumeSizeLimitMb());
+        ClusterTopology topology = ClusterTopology.of(response, filter);
         if (json) {
             run.json(topology);
         } else {
             run.out().print(TopologyText.of(topology, depth));
         }
-        ClusterTopology whole = ClusterTopology.of(answer, VolumeFilter.OFF);
+        ClusterTopology whole = ClusterTopology.of(response, VolumeFilter.OFF);
         UnknownLocations.warnings(whole, filter).forEach(run.err()::println);
         SharedIds.warnings(whole).forEach(run.err()::println);
     }
@@ -75,11 +75,11 @@ public final class VolumeListCommand implements ShellCommand {
 
     private static VolumeFilter filter(FlagValues flags, long sizeLimitMb) throws CommandException {
         long id = flags.integer("volumeId");
-        if (id != 0) VolumeIdFlags.known(id);
+        if (id != 0) VolumeIdFlags.checkRange(id);
         if (flags.isOn("readonly") && flags.isOn("writable")) {
             throw new CommandException("-readonly and -writable are mutually exclusive");
         }
         return new VolumeFilter(flags.text("collectionPattern"), id, flags.isOn("readonly"), flags.isOn("writable"),
-                sizeLimitMb << BYTES_OF_MIB_SHIFT, flags.text("dataCenter"), flags.text("rack"), flags.text("dataNode"));
+                sizeLimitMb << MIB_SHIFT, flags.text("dataCenter"), flags.text("rack"), flags.text("dataNode"));
     }
 }

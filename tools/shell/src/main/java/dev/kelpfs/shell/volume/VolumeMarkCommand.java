@@ -71,9 +71,9 @@ public final class VolumeMarkCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         Mark mark = mark(run);
-        List<Replica> replicas = replicas(run, ClusterTopology.ask(run.session().masters()));
+        List<Replica> replicas = replicas(run, ClusterTopology.fetch(run.session().masters()));
         List<String> failures = new ArrayList<>();
         int marked = 0;
         for (Replica replica : replicas) {
@@ -90,7 +90,7 @@ public final class VolumeMarkCommand implements ShellCommand {
             }
         }
         if (!failures.isEmpty()) {
-            throw new CommandException("failed to mark " + replicas.size() - marked + " of " + replicas.size() + " replicas: " + String.join("; ", failures));
+            throw new CommandException("failed to mark " + (replicas.size() - marked) + " of " + replicas.size() + " replicas: " + String.join("; ", failures));
         }
     }
 
@@ -111,14 +111,14 @@ public final class VolumeMarkCommand implements ShellCommand {
     }
 
     private static void mark(VolumeServerRpc servers, Replica replica, Mark mark) throws ServerCallException, CommandException {
-        String what = "marking volume " + replica.volume();
+        String operation = "marking volume " + replica.volume();
         int id = (int) replica.volume();
-        servers.ask(what, replica.server(), MasterRpc.SHORT, stub -> switch (mark) {
+        servers.send(operation, replica.server(), MasterRpc.SHORT, stub -> switch (mark) {
             case WRITABLE -> stub.volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id).build());
             case READONLY, READONLY_CAN_DELETE -> stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
                     .setVolumeId(id).setPersist(true).setCanDelete(mark == Mark.READONLY_CAN_DELETE).build());
         });
-        boolean readOnly = servers.ask("status request for volume " + replica.volume(), replica.server(), MasterRpc.SHORT,
+        boolean readOnly = servers.send("status request for volume " + replica.volume(), replica.server(), MasterRpc.SHORT,
                 stub -> stub.volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(id).build())).getIsReadOnly();
         if (readOnly == (mark == Mark.WRITABLE)) {
             throw new CommandException("volume " + replica.volume() + " on " + replica.server() + " was marked but is still " + (readOnly ? "read-only: its disk is low on space, or a scrub found corruption; see the server log" : "writable"));

@@ -5,7 +5,7 @@ import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.repair.step.CopyReconciler;
+import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
@@ -45,19 +45,19 @@ public final class VolumeMergeCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean apply = run.flags().isOn("apply");
         if (apply) run.requireLock();
         ClusterView cluster = PlannedSteps.cluster(run);
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         if (volume.replicas().size() < 2) throw new CommandException("volume " + volume.id() + " has only one replica");
-        if (!volume.contradiction().isEmpty()) {
-            throw new CommandException("volume " + volume.id() + " has conflicting replicas: " + volume.contradiction());
+        if (!volume.conflict().isEmpty()) {
+            throw new CommandException("volume " + volume.id() + " has conflicting replicas: " + volume.conflict());
         }
         try (Progress _ = run.progress("comparing volume " + volume.id(), "")) {
-            CopyReconciler.Result result = new CopyReconciler(run.session().channels(), run.session().random()).reconcile(
+            ReplicaReconciler.Result result = new ReplicaReconciler(run.session().channels(), run.session().random()).reconcile(
                     volume.id(), volume.servers().stream().map(StorageServer::address).toList(),
-                    apply ? CopyReconciler.Mode.UNITE : CopyReconciler.Mode.COMPARE);
+                    apply ? ReplicaReconciler.Mode.UNITE : ReplicaReconciler.Mode.COMPARE);
             run.out().println(result.text());
             if (apply && !result.equal()) throw new CommandException("the replicas still differ; retry when the volume is not being written to");
         } catch (StepFailedException failed) {

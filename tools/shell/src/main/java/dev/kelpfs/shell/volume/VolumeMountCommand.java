@@ -46,10 +46,10 @@ public final class VolumeMountCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         StorageServer server = ClusterParts.server(PlannedSteps.cluster(run), run.required("node"));
         long volume = VolumeIdFlags.one(run.required("volumeId"));
-        run.session().volumeServers().ask("mounting volume " + volume, server.address(), MasterRpc.LONG,
+        run.session().volumeServers().send("mounting volume " + volume, server.address(), MasterRpc.LONG,
                 stub -> stub.volumeMount(VolumeMountRequest.newBuilder().setVolumeId((int) volume).build()));
         run.out().println("mounted volume " + volume + " on " + server);
     }

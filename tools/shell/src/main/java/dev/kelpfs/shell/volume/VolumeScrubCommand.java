@@ -34,7 +34,7 @@ public final class VolumeScrubCommand implements ShellCommand {
             Flag.toggle("markBrokenReadonly", false, "mark corrupt volumes as read-only; persists across server restarts"),
             Flag.integer("maxParallelization", 10, "number of servers to scrub in parallel"),
             Flag.toggle("details", false, "print details of each corruption found"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -67,7 +67,7 @@ public final class VolumeScrubCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean json = run.wantsJson();
         long parallelServers = run.flags().integer("maxParallelization");
         if (parallelServers < 1 || parallelServers > MAX_CONCURRENT) {
@@ -79,16 +79,16 @@ public final class VolumeScrubCommand implements ShellCommand {
                 .build();
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         Map<ServerAddress, List<Long>> volumes =
-                Replicas.byServer(ClusterTopology.ask(run.session().masters()), run.flags().text("node"), ids);
+                Replicas.byServer(ClusterTopology.fetch(run.session().masters()), run.flags().text("node"), ids);
         boolean details = run.flags().isOn("details");
         List<ServerScrub> scrubs = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool((int) parallelServers, Thread.ofVirtual().factory());
-                Progress progress = run.progress("scrubbing", "servers").of(volumes.size(), 0)) {
-            ExecutorCompletionService<ServerScrub> ended = new ExecutorCompletionService<>(threads);
-            volumes.forEach((server, there) -> ended.submit(() -> scrub(run, server, there, request)));
+                Progress progress = run.progress("scrubbing", "servers").withTotal(volumes.size(), 0)) {
+            ExecutorCompletionService<ServerScrub> completed = new ExecutorCompletionService<>(threads);
+            volumes.forEach((server, serverVolumes) -> completed.submit(() -> scrub(run, server, serverVolumes, request)));
             try {
                 for (int i = 0; i < volumes.size(); i++) {
-                    ServerScrub scrub = ended.take().get();
+                    ServerScrub scrub = completed.take().get();
                     scrubs.add(scrub);
                     if (!json) scrub.print(run.out(), details);
                     progress.add(1, 0);
@@ -118,12 +118,12 @@ public final class VolumeScrubCommand implements ShellCommand {
 
     private static ServerScrub scrub(CommandRun run, ServerAddress server, List<Long> volumes, ScrubVolumeRequest request) {
         if (!run.holdsLock()) return ServerScrub.failed(server, run.lockLost());
-        ScrubVolumeRequest.Builder here = request.toBuilder();
-        volumes.forEach(id -> here.addVolumeIds((int) (long) id));
+        ScrubVolumeRequest.Builder serverRequest = request.toBuilder();
+        volumes.forEach(id -> serverRequest.addVolumeIds((int) (long) id));
         try {
-            ScrubVolumeResponse answer = run.session().volumeServers().ask(
-                    "scrub", server, TIMEOUT, stub -> stub.scrubVolume(here.build()));
-            return ServerScrub.of(server, answer);
+            ScrubVolumeResponse response = run.session().volumeServers().send(
+                    "scrub", server, TIMEOUT, stub -> stub.scrubVolume(serverRequest.build()));
+            return ServerScrub.of(server, response);
         } catch (ServerCallException failed) {
             return ServerScrub.failed(server, String.valueOf(failed.getMessage()));
         }

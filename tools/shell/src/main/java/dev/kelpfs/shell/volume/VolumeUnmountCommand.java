@@ -48,13 +48,13 @@ public final class VolumeUnmountCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         ClusterView cluster = PlannedSteps.cluster(run);
         StorageServer server = ClusterParts.server(cluster, run.required("node"));
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         // A server reports success even for a volume that it does not have.
         ClusterParts.replica(cluster, volume, run.required("node"));
-        run.session().volumeServers().ask("unmounting volume " + volume.id(), server.address(), MasterRpc.LONG,
+        run.session().volumeServers().send("unmounting volume " + volume.id(), server.address(), MasterRpc.LONG,
                 stub -> stub.volumeUnmount(VolumeUnmountRequest.newBuilder().setVolumeId(volume.id().bits()).build()));
         run.out().println("unmounted volume " + volume.id() + " from " + server);
     }

@@ -51,16 +51,16 @@ public final class VolumeVacuumCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         double threshold = run.flags().decimal("garbageThreshold");
         if (!(threshold >= 0 && threshold <= 1)) throw new CommandException("-garbageThreshold must be between 0 and 1, got " + threshold);
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         String collection = run.flags().text("collection");
         MasterRpc masters = run.session().masters();
-        requireExisting(ClusterTopology.ask(masters), ids, collection);
+        requireExisting(ClusterTopology.fetch(masters), ids, collection);
         VacuumVolumeRequest.Builder request =
                 VacuumVolumeRequest.newBuilder().setGarbageThreshold((float) threshold).setCollection(collection);
-        try (Progress progress = run.progress("vacuuming", ids.isEmpty() ? "" : "volumes").of(ids.size(), 0)) {
+        try (Progress progress = run.progress("vacuuming", ids.isEmpty() ? "" : "volumes").withTotal(ids.size(), 0)) {
             if (ids.isEmpty()) vacuum(masters, request.build());
             else vacuum(run, request, ids, progress);
         }
@@ -85,7 +85,7 @@ public final class VolumeVacuumCommand implements ShellCommand {
     }
 
     private static void vacuum(MasterRpc masters, VacuumVolumeRequest request) throws ServerCallException {
-        masters.ask("vacuum", MasterRpc.LONG, stub -> stub.vacuumVolume(request));
+        masters.callLeader("vacuum", MasterRpc.LONG, stub -> stub.vacuumVolume(request));
     }
 
     private static void requireExisting(ClusterTopology topology, List<Long> ids, String collection) throws CommandException {

@@ -50,12 +50,12 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         MasterRpc masters = run.session().masters();
         if (enables) {
-            masters.ask("enabling vacuum", MasterRpc.SHORT, stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
+            masters.callLeader("enabling vacuum", MasterRpc.SHORT, stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
         } else {
-            masters.ask("disabling vacuum", MasterRpc.SHORT, stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
+            masters.callLeader("disabling vacuum", MasterRpc.SHORT, stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
         }
     }
 }

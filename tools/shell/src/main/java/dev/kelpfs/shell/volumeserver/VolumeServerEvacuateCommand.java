@@ -20,7 +20,7 @@ public final class VolumeServerEvacuateCommand implements ShellCommand {
             Flag.text("target", "", "move volumes only to this server; defaults to any server"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
-            CommandRun.FORM));
+            CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -48,7 +48,7 @@ public final class VolumeServerEvacuateCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         String node = run.required("node");
         String target = run.flags().text("target");
         PlannedSteps.Planner planner = cluster -> {

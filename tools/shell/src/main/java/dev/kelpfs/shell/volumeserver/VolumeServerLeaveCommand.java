@@ -46,7 +46,7 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.refuseArguments();
+        run.rejectArguments();
         ClusterView cluster = PlannedSteps.cluster(run);
         StorageServer server = ClusterParts.server(cluster, run.required("node"));
         long volumes = cluster.volumes().stream().filter(volume -> volume.isOn(server)).count();
@@ -56,7 +56,7 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
             return;
         }
         run.requireLock();
-        run.session().volumeServers().ask("leave request", server.address(), MasterRpc.SHORT,
+        run.session().volumeServers().send("leave request", server.address(), MasterRpc.SHORT,
                 stub -> stub.volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance()));
         run.out().println(server + " has left the cluster; stop it once its clients have drained");
     }

@@ -49,7 +49,7 @@ public final class VolumeServerStateCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.refuseArguments();
+        run.rejectArguments();
         boolean on = run.flags().isOn("maintenanceOn");
         boolean off = run.flags().isOn("maintenanceOff");
         if (on && off) throw new CommandException("-maintenanceOn and -maintenanceOff are mutually exclusive");
@@ -61,11 +61,11 @@ public final class VolumeServerStateCommand implements ShellCommand {
         if (run.flags().text("nodes").isEmpty()) servers.addAll(cluster.servers());
         VolumeServerRpc calls = run.session().volumeServers();
         for (StorageServer server : servers) {
-            VolumeServerState state = calls.ask("state request", server.address(), MasterRpc.SHORT,
+            VolumeServerState state = calls.send("state request", server.address(), MasterRpc.SHORT,
                     stub -> stub.getState(GetStateRequest.getDefaultInstance())).getState();
             if (on || off) {
                 SetStateRequest change = SetStateRequest.newBuilder().setState(state.toBuilder().setMaintenance(on)).build();
-                state = calls.ask("state change", server.address(), MasterRpc.SHORT, stub -> stub.setState(change)).getState();
+                state = calls.send("state change", server.address(), MasterRpc.SHORT, stub -> stub.setState(change)).getState();
             }
             run.out().println(server + " -> Maintenance mode: " + (state.getMaintenance() ? "yes" : "no"));
         }

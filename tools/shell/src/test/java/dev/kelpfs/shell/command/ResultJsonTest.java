@@ -11,7 +11,7 @@ class ResultJsonTest {
     private record Row(long volume, boolean isFull, List<String> servers, Map<Integer, Double> shares, Duration age) {}
 
     @Test
-    void writesRecordsWithAllThatTheyHave() {
+    void writesAllRecordComponents() {
         Row row = new Row(7, true, List.of("a", "\"b\""), Map.of(3, 0.5), Duration.ofSeconds(2));
         assertThat(ResultJson.of(List.of(row)))
                 .isEqualTo("[{\"volume\":7,\"isFull\":true,\"servers\":[\"a\",\"\\\"b\\\"\"],\"shares\":{\"3\":0.5},\"age\":\"PT2S\"}]");

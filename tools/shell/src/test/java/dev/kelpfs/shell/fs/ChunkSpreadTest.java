@@ -14,7 +14,7 @@ class ChunkSpreadTest {
     }
 
     @Test
-    void givesEachServerTheNextChunk() {
-        assertThat(ChunkSpread.inTurns(5, List.of("a", "b"))).isEqualTo(List.of("a", "b", "a", "b", "a"));
+    void assignsChunksRoundRobin() {
+        assertThat(ChunkSpread.roundRobin(5, List.of("a", "b"))).isEqualTo(List.of("a", "b", "a", "b", "a"));
     }
 }

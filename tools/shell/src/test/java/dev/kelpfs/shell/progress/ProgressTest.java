@@ -17,7 +17,7 @@ class ProgressTest {
 
     /** Manual clock. The test advances it directly, or allows a set number of sleeps once it has described the work. */
     private static final class Clock implements Ticker {
-        private final CountDownLatch begun = new CountDownLatch(1);
+        private final CountDownLatch started = new CountDownLatch(1);
         private final CountDownLatch asleep = new CountDownLatch(1);
         private volatile long nanos;
         private int sleeps;
@@ -27,18 +27,18 @@ class ProgressTest {
             return nanos;
         }
 
-        void pass(Duration time) {
+        void advance(Duration time) {
             nanos += time.toNanos();
         }
 
         @Override
         public void sleep(Duration time) throws InterruptedException {
-            begun.await();
+            started.await();
             if (sleeps-- <= 0) {
                 asleep.countDown();
                 new CountDownLatch(1).await();
             }
-            pass(time);
+            advance(time);
         }
     }
 
@@ -55,17 +55,17 @@ class ProgressTest {
         return terminal.toString(StandardCharsets.UTF_8).replace("\r\u001b[K", "<").replaceAll("\u001b\\[\\?7[lh]", "");
     }
 
-    private void work(int steps, Duration step, boolean isForProgram) {
-        try (Progress progress = screen().start("copying 7", "", isForProgram).of(0, 4L << 20)) {
+    private void work(int steps, Duration step, boolean asJson) {
+        try (Progress progress = screen().start("copying 7", "", asJson).withTotal(0, 4L << 20)) {
             for (int i = 1; i <= steps; i++) {
-                clock.pass(step);
+                clock.advance(step);
                 progress.reached((long) i << 20);
             }
         }
     }
 
     @Test
-    void aTerminalSeesOneLineThatIsErasedAtTheEnd() {
+    void terminalShowsOneLineAndErasesIt() {
         onTerminal = true;
         work(3, Duration.ofSeconds(1), false);
         assertThat(shown()).isEqualTo("<copying 7: 1.0 MiB of 4.0 MiB, 25 %, 1.0 MiB/s, 0:03 left"
@@ -74,7 +74,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPipeGetsALineEveryTenSeconds() {
+    void pipeGetsLineEveryTenSeconds() {
         work(4, Duration.ofSeconds(6), false);
         assertThat(shown()).isEqualTo("""
                 copying 7: 2.0 MiB of 4.0 MiB, 50 %, 170.7 KiB/s, 0:12 left
@@ -83,7 +83,7 @@ class ProgressTest {
     }
 
     @Test
-    void aProgramGetsJsonEverySecond() {
+    void emitsJsonEverySecond() {
         work(4, Duration.ofMillis(500), true);
         assertThat(shown()).isEqualTo("""
                 {"progress":"copying 7","done":0,"bytes":2097152,"allBytes":4194304,"seconds":1,"secondsLeft":1}
@@ -101,27 +101,27 @@ class ProgressTest {
     }
 
     @Test
-    void theTimeGoesOnWhileNothingIsReported() throws InterruptedException {
+    void elapsedTimeAdvancesWithoutUpdates() throws InterruptedException {
         onTerminal = true;
         clock.sleeps = 3;
-        try (Progress _ = screen().start("encoding", "volumes", false).of(2, 0)) {
-            clock.begun.countDown();
+        try (Progress _ = screen().start("encoding", "volumes", false).withTotal(2, 0)) {
+            clock.started.countDown();
             clock.asleep.await();
         }
         assertThat(shown()).isEqualTo("<encoding: 0 of 2 volumes, 0 %, 0:00 elapsed<encoding: 0 of 2 volumes, 0 %, 0:01" + " elapsed<encoding: 0 of 2 volumes, 0 %, 0:01 elapsed<");
     }
 
     @Test
-    void otherTextGetsALineOfItsOwn() {
+    void printsOtherOutputOnSeparateLine() {
         onTerminal = true;
         ProgressScreen screen = screen();
-        PrintStream out = new PrintStream(screen.beside(terminal), true, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(screen.wrap(terminal), true, StandardCharsets.UTF_8);
         out.println("begun");
-        try (Progress progress = screen.start("copying", "files", false).of(4, 0)) {
-            clock.pass(Duration.ofSeconds(1));
+        try (Progress progress = screen.start("copying", "files", false).withTotal(4, 0)) {
+            clock.advance(Duration.ofSeconds(1));
             progress.add(1, 0);
             out.println("one is there");
-            clock.pass(Duration.ofSeconds(1));
+            clock.advance(Duration.ofSeconds(1));
             progress.add(1, 0);
         }
         out.println("done");
@@ -130,13 +130,13 @@ class ProgressTest {
     }
 
     @Test
-    void filesAndBytesStandSideBySideAndTheBytesTellTheTime() {
+    void showsFilesAndBytesAndEstimatesFromBytes() {
         assertThat(new ProgressState("copying", "files", 9, 10, 1 << 30, 4L << 30, Duration.ofHours(1)).text())
                 .isEqualTo("copying: 9 of 10 files, 1.0 GiB of 4.0 GiB, 25 %, 291.3 KiB/s, 3:00:00 left");
     }
 
     @Test
-    void withoutATotalTheTimeSoFarIsShown() {
+    void showsElapsedTimeWithoutTotal() {
         assertThat(new ProgressState("looking", "files", 500, 0, 0, 0, Duration.ofSeconds(10)).text())
                 .isEqualTo("looking: 500 files, 50/s, 0:10 elapsed");
     }

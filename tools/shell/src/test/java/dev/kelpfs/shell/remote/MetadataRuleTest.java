@@ -14,7 +14,7 @@ class MetadataRuleTest {
     private static final RemoteObject OBJECT = new RemoteObject("f", 5, 100, "tag");
 
     @Test
-    void whatWasChangedHereStays() {
+    void keepsLocalChanges() {
         assertThat(MetadataRule.decide(OBJECT, Optional.empty())).isEqualTo(Action.CREATE);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(100, "tag")))).isEqualTo(Action.SAME);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(100, "older")))).isEqualTo(Action.UPDATE);

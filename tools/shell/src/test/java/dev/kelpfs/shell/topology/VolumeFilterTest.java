@@ -40,14 +40,14 @@ class VolumeFilterTest {
     }
 
     @Test
-    void withoutAFilterServersWithoutVolumesAreShownToo() {
+    void showsEmptyServersWithoutFilter() {
         ClusterTopology whole = ClusterTopology.of(cluster(), VolumeFilter.OFF);
         assertThat(whole.nodes().map(NodeView::id)).containsExactly("a:8080", "b:8080");
         assertThat(whole.sums()).isEqualTo(new VolumeTotals(109 + (4 << 20), 0, 0, 0));
     }
 
     @Test
-    void severalDisksOfOneTypeAreToldApart() {
+    void distinguishesDisksOfSameType() {
         NodeView node = ClusterTopology.of(cluster(), VolumeFilter.OFF).nodes().toList().getLast();
         assertThat(node.disks()).extracting(disk -> disk.usage() + " id:" + disk.id()).containsExactly(
                 "ssd(volume:1/3 active:1 free:2 remote:0) id:0", "ssd(volume:1/4 active:0 free:3 remote:0) id:1");
@@ -56,14 +56,14 @@ class VolumeFilterTest {
     }
 
     @Test
-    void aFilterLeavesEmptyLevelsOut() {
+    void filterOmitsEmptyLevels() {
         ClusterTopology writable = ClusterTopology.of(cluster(), new VolumeFilter("", 0, false, true, 50, "", "", ""));
         assertThat(writable.volumes().map(VolumeRow::id)).containsExactly(1L);
         assertThat(writable.ecVolumes()).isEmpty();
         assertThat(writable.nodes().map(NodeView::id)).containsExactly("b:8080");
-        ClusterTopology coded = ClusterTopology.of(cluster(), new VolumeFilter("c", 0, false, false, 50, "", "", ""));
-        assertThat(coded.volumes()).isEmpty();
-        assertThat(coded.ecVolumes().map(EcRow::id)).containsExactly(5L);
+        ClusterTopology ecOnly = ClusterTopology.of(cluster(), new VolumeFilter("c", 0, false, false, 50, "", "", ""));
+        assertThat(ecOnly.volumes()).isEmpty();
+        assertThat(ecOnly.ecVolumes().map(EcRow::id)).containsExactly(5L);
         assertThat(ClusterTopology.of(cluster(), new VolumeFilter("", 0, false, false, 50, "x", "", "")).dataCenters()).isEmpty();
         assertThat(ClusterTopology.of(cluster(), new VolumeFilter("_default", 0, true, false, 50, "", "", "")).volumes()).hasSize(1);
     }

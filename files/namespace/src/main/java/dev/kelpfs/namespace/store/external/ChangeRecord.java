@@ -48,7 +48,7 @@ final class ChangeRecord {
     private final FilerStore database;
     private final String directory;
     /** Whether the database may contain a record. */
-    private boolean isThere = true;
+    private boolean mayExist = true;
     private int records;
 
     ChangeRecord(FilerStore database) {
@@ -83,7 +83,7 @@ final class ChangeRecord {
         out.writeInt(checksum(content));
         out.writeInt(content.length);
         out.write(content, 0, first);
-        isThere = true;
+        mayExist = true;
         database.write(List.of(new RowChange.Put(directory, OPEN, value.toByteArray(), 0)));
     }
 
@@ -91,7 +91,7 @@ final class ChangeRecord {
     Optional<Recorded> read() throws IOException {
         Optional<byte[]> value = database.find(directory, OPEN);
         if (value.isEmpty()) {
-            isThere = false;
+            mayExist = false;
             return Optional.empty();
         }
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(value.get()));
@@ -124,12 +124,12 @@ final class ChangeRecord {
      * is no record.
      */
     Optional<RowChange> removal() {
-        return isThere ? Optional.of(new RowChange.Delete(directory, OPEN)) : Optional.empty();
+        return mayExist ? Optional.of(new RowChange.Delete(directory, OPEN)) : Optional.empty();
     }
 
     /** Notes that the record has been removed. */
     void removed() {
-        isThere = false;
+        mayExist = false;
     }
 
     private static int checksum(byte[] content) {

@@ -19,7 +19,7 @@ import java.util.List;
  * old one, and a directory is removed after its contents, so everything remains reachable after a crash.
  */
 final class ContentsMover {
-    private static final int TOGETHER = 500;
+    private static final int BATCH_SIZE = 500;
 
     private final FilerStore database;
     private final DatabaseEntries stored;
@@ -50,7 +50,7 @@ final class ContentsMover {
             List<Entry> page = new ArrayList<>();
             stored.list(level.path, NameRange.after(level.last), entry -> {
                 page.add(entry);
-                return page.size() < TOGETHER && !EntryMode.isDirectory(entry);
+                return page.size() < BATCH_SIZE && !EntryMode.isDirectory(entry);
             });
             if (page.isEmpty()) {
                 levels.pop();

@@ -38,8 +38,8 @@ public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<En
             for (FilerStoreProvider provider : ServiceLoader.load(FilerStoreProvider.class, drivers)) {
                 if (provider.types().contains(settings.type())) return provider.open(settings);
             }
-        } catch (ConfigurationException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+        } catch (ConfigurationException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         } catch (ServiceConfigurationError | LinkageError broken) {
             throw new IOException("cannot load the jars in " + drivers.getName() + " for [" + settings.type() + "]: " + broken, broken);
         }

@@ -26,7 +26,7 @@ final class DatabaseEntries implements EntryReader {
     /** Limited because the entry sizes are not known yet. */
     private static final int MAX_FIRST_PAGE = 256;
     private static final int MAX_PAGE = 1024;
-    private static final int GROWTH = 4;
+    private static final int GROWTH_FACTOR = 4;
     /** Target page size. A page is shrunk if the preceding rows suggest that it would exceed this. */
     private static final long PAGE_BYTES = 4 << 20;
 
@@ -60,21 +60,21 @@ final class DatabaseEntries implements EntryReader {
         boolean startsAtPrefix = NameOrder.BY_BYTES.compare(names.prefix(), names.from()) > 0;
         String from = startsAtPrefix ? names.prefix() : names.from();
         boolean inclusive = startsAtPrefix || names.inclusive();
-        int most = names.expected() == 0 ? FIRST_PAGE : Math.min(names.expected(), MAX_FIRST_PAGE);
+        int limit = names.expected() == 0 ? FIRST_PAGE : Math.min(names.expected(), MAX_FIRST_PAGE);
         int wanted = names.expected();
         while (true) {
-            List<Row> page = database.list(directory.toString(), from, inclusive, most);
+            List<Row> page = database.list(directory.toString(), from, inclusive, limit);
             long bytes = 0;
             for (Row row : page) {
                 if (!row.name().startsWith(names.prefix()) || !visitor.test(RowValue.decode(row.name(), row.value()))) return;
                 bytes += row.value().length;
             }
-            if (page.size() < most) return;
+            if (page.size() < limit) return;
             from = page.getLast().name();
             inclusive = false;
             long fitting = PAGE_BYTES * page.size() / Math.max(1, bytes);
             wanted -= page.size();
-            most = Math.clamp(fitting, 1, Math.min(MAX_PAGE, wanted > 0 ? wanted : most * GROWTH));
+            limit = Math.clamp(fitting, 1, Math.min(MAX_PAGE, wanted > 0 ? wanted : limit * GROWTH_FACTOR));
         }
     }
 

@@ -43,23 +43,23 @@ import org.slf4j.LoggerFactory;
 public final class ExternalStore implements EntryStore {
     private static final Logger LOG = LoggerFactory.getLogger(ExternalStore.class);
 
-    private static final int MOVED_TOGETHER = 1000;
+    private static final int MAX_INLINE_MOVE_ENTRIES = 1000;
 
     private final PathDatabases database;
     private final InstantSource clock;
     private final LargeMoves stored;
     private final JournalRows journals;
     private final ChangeRecord record;
-    private final PendingRollbacks withdrawn;
+    private final PendingRollbacks rollbacks;
     /**
      * Whether the last record write was unconfirmed, so the database may hold a different change than
      * {@link #incomplete}.
      */
-    private boolean isRecordWrong;
+    private boolean isRecordUnconfirmed;
     /** A recorded change that is not known to be complete. */
     private List<RowChange> incomplete = List.of();
     /** Whether the incomplete change is only the rollback of a rejected change. */
-    private boolean isWithdrawal;
+    private boolean isRollback;
     /** The stored entries, overlaid with the incomplete change. */
     private volatile EntryReader entries;
 
@@ -70,17 +70,17 @@ public final class ExternalStore implements EntryStore {
         this.stored = new LargeMoves(database, rows, new ContentsMover(database, rows, clock), ticker);
         this.entries = stored;
         this.record = new ChangeRecord(database);
-        this.withdrawn = new PendingRollbacks(database, ticker);
+        this.rollbacks = new PendingRollbacks(database, ticker);
         Optional<ChangeRecord.Recorded> last = record.read();
         if (last.isPresent()) completeAfterCrash(last.get());
-        withdrawn.resume();
-        withdrawn.restoreAll();
+        rollbacks.resume();
+        rollbacks.restoreAll();
         this.journals = new JournalRows(database);
         stored.resume();
     }
 
     private void completeAfterCrash(ChangeRecord.Recorded last) throws IOException {
-        if (ReferenceEvents.areThereAfter(last.time(), database)) {
+        if (SeaweedEvents.existAfter(last.time(), database)) {
             LOG.warn("a SeaweedFS filer has used {} since this filer stopped at {};" + " not replaying its last change ({} rows)",
                     database, last.time(), last.changes().size());
         } else {
@@ -111,11 +111,11 @@ public final class ExternalStore implements EntryStore {
     }
 
     private static PathDatabases connect(DatabaseChoice choice, StoreOwner owner) throws IOException {
-        FilerStore main = take(choice, owner);
+        FilerStore main = acquire(choice, owner);
         Map<String, FilerStore> others = new LinkedHashMap<>();
         try {
             for (Map.Entry<EntryPath, DatabaseChoice> other : choice.others().entrySet()) {
-                others.put(other.getKey().toString(), take(other.getValue(), owner));
+                others.put(other.getKey().toString(), acquire(other.getValue(), owner));
             }
             return new PathDatabases(main, others);
         } catch (IOException | RuntimeException failed) {
@@ -124,10 +124,10 @@ public final class ExternalStore implements EntryStore {
         }
     }
 
-    private static FilerStore take(DatabaseChoice choice, StoreOwner owner) throws IOException {
+    private static FilerStore acquire(DatabaseChoice choice, StoreOwner owner) throws IOException {
         FilerStore connected = choice.open();
         try {
-            return OwnedDatabase.take(connected, owner);
+            return OwnedDatabase.acquire(connected, owner);
         } catch (IOException | RuntimeException failed) {
             connected.close();
             throw failed;
@@ -174,17 +174,17 @@ public final class ExternalStore implements EntryStore {
         for (StoreChange change : changes) add(change, rows, pending, afterwards);
         List<RowChange> writes = new ArrayList<>(rows.list());
         if (writes.isEmpty()) return;
-        if (database.makesTogether(writes) && afterwards.isEmpty()) {
+        if (database.canApplyAtomically(writes) && afterwards.isEmpty()) {
             record.removal().ifPresent(writes::add);
             database.write(writes);
             record.removed();
             journals.complete();
             return;
         }
-        withdrawn.restoreFor(writes);
-        writeUnusual(writes);
+        rollbacks.restoreFor(writes);
+        writePreflight(writes);
         // The path-specific databases already have their rows, and may go down at any time.
-        writes.removeIf(database::isElsewhere);
+        writes.removeIf(database::isPathSpecific);
         record(writes);
         afterwards.forEach(Runnable::run);
         begin(writes, pending, false);
@@ -195,51 +195,51 @@ public final class ExternalStore implements EntryStore {
      * Writes the rows that a database might reject. If it does, or if the filer crashes, the previous rows are
      * restored.
      */
-    private void writeUnusual(List<RowChange> writes) throws IOException {
-        PreflightRows unusual = withdrawn.read(writes, entries, clock.instant());
-        if (unusual.rows().isEmpty()) return;
-        record(unusual.before());
-        begin(unusual.before(), unusual.entries(), true);
+    private void writePreflight(List<RowChange> writes) throws IOException {
+        PreflightRows preflight = rollbacks.read(writes, entries, clock.instant());
+        if (preflight.rows().isEmpty()) return;
+        record(preflight.before());
+        begin(preflight.before(), preflight.entries(), true);
         try {
-            withdrawn.write(unusual.rows());
-        } catch (IOException refused) {
+            rollbacks.write(preflight.rows());
+        } catch (IOException rejected) {
             try {
                 complete();
-            } catch (IOException away) {
-                refused.addSuppressed(away);
+            } catch (IOException unavailable) {
+                rejected.addSuppressed(unavailable);
             }
-            throw refused;
+            throw rejected;
         }
     }
 
-    private void begin(List<RowChange> changes, EntryReader seen, boolean withdraws) {
+    private void begin(List<RowChange> changes, EntryReader seen, boolean rollsBack) {
         incomplete = changes;
         entries = seen;
-        isWithdrawal = withdraws;
+        isRollback = rollsBack;
     }
 
     private void complete() throws IOException {
         if (incomplete.isEmpty()) return;
-        if (isWithdrawal) {
-            withdraw();
+        if (isRollback) {
+            rollBack();
         } else {
             database.write(incomplete);
             journals.complete();
             stored.begin();
         }
-        entries = withdrawn.over(stored);
+        entries = rollbacks.overlay(stored);
         incomplete = List.of();
     }
 
-    private void withdraw() throws IOException {
-        if (isRecordWrong) record(incomplete);
-        database.write(withdrawn.keep(incomplete, clock.instant()));
+    private void rollBack() throws IOException {
+        if (isRecordUnconfirmed) record(incomplete);
+        database.write(rollbacks.defer(incomplete, clock.instant()));
     }
 
     private void record(List<RowChange> changes) throws IOException {
-        isRecordWrong = true;
+        isRecordUnconfirmed = true;
         record.write(changes, clock.instant());
-        isRecordWrong = false;
+        isRecordUnconfirmed = false;
     }
 
     /**
@@ -293,21 +293,21 @@ public final class ExternalStore implements EntryStore {
         if (entry.isEmpty() || !EntryMode.isDirectory(entry.get())) return Optional.empty();
         Map<EntryPath, Entry> contents = new LinkedHashMap<>();
         Deque<EntryPath> directories = new ArrayDeque<>(List.of(from));
-        while (!directories.isEmpty() && contents.size() <= MOVED_TOGETHER) {
+        while (!directories.isEmpty() && contents.size() <= MAX_INLINE_MOVE_ENTRIES) {
             EntryPath directory = directories.pop();
             entries.list(directory, NameRange.ALL, child -> {
                 EntryPath path = directory.child(child.getName());
                 contents.put(path, child);
                 if (EntryMode.isDirectory(child)) directories.push(path);
-                return contents.size() <= MOVED_TOGETHER;
+                return contents.size() <= MAX_INLINE_MOVE_ENTRIES;
             });
         }
-        if (contents.size() > MOVED_TOGETHER) {
+        if (contents.size() > MAX_INLINE_MOVE_ENTRIES) {
             // Check now, because the background move could no longer reject it.
-            database.requireLists(from.toString());
-            withdrawn.restoreAll();
-            String note = stored.note(from, to, rows);
-            return Optional.of(() -> stored.show(note, from, to));
+            database.requireListableTree(from.toString());
+            rollbacks.restoreAll();
+            String note = stored.record(from, to, rows);
+            return Optional.of(() -> stored.expose(note, from, to));
         }
         for (Map.Entry<EntryPath, Entry> each : contents.entrySet()) {
             put(each.getKey().moved(from, to), each.getValue(), rows, pending);
@@ -317,8 +317,8 @@ public final class ExternalStore implements EntryStore {
     }
 
     @Override
-    public void requireLists(EntryPath directory) throws IOException {
-        database.requireLists(directory.toString());
+    public void requireListableTree(EntryPath directory) throws IOException {
+        database.requireListableTree(directory.toString());
     }
 
     @Override

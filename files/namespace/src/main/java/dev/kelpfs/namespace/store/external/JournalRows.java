@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 final class JournalRows {
     private static final long MINUTE = 60_000_000_000L;
     private static final HexFormat HEX = HexFormat.of();
-    private static final int PAGE = 500;
-    private static final byte[] NOTHING = {};
+    private static final int PAGE_SIZE = 500;
+    private static final byte[] EMPTY = {};
 
     /** The records of one minute. */
     private record Minute(Journal journal, long minute) {
@@ -68,11 +68,11 @@ final class JournalRows {
         String minuteFrom = HEX.toHexDigits(after / MINUTE);
         boolean inclusive = true;
         while (true) {
-            List<Row> minutes = database.list(directory(journal), minuteFrom, inclusive, PAGE);
+            List<Row> minutes = database.list(directory(journal), minuteFrom, inclusive, PAGE_SIZE);
             for (Row row : minutes) {
                 if (!read(new Minute(journal, HexFormat.fromHexDigitsToLong(row.name())), after, last, visitor)) return;
             }
-            if (minutes.size() < PAGE) return;
+            if (minutes.size() < PAGE_SIZE) return;
             minuteFrom = minutes.getLast().name();
             inclusive = false;
         }
@@ -82,13 +82,13 @@ final class JournalRows {
         String from = HEX.toHexDigits(after);
         boolean isEmpty = true;
         while (true) {
-            List<Row> page = database.list(minute.directory(), from, false, PAGE);
+            List<Row> page = database.list(minute.directory(), from, false, PAGE_SIZE);
             for (Row row : page) {
                 long number = HexFormat.fromHexDigitsToLong(row.name());
                 if (number > last || !visitor.test(new JournalRecord(number, UnsafeByteOperations.unsafeWrap(row.value())))) return false;
             }
             isEmpty &= page.isEmpty();
-            if (page.size() < PAGE) break;
+            if (page.size() < PAGE_SIZE) break;
             from = page.getLast().name();
         }
         if (isEmpty && after < minute.minute * MINUTE && minute.minute < last / MINUTE) empty.add(minute);
@@ -112,9 +112,9 @@ final class JournalRows {
      * Returns the highest name in a directory within the given bounds. Uses binary search because databases list only
      * in ascending order.
      */
-    private OptionalLong last(String directory, long least, long most) throws IOException {
-        OptionalLong found = next(directory, least, most);
-        long high = most;
+    private OptionalLong last(String directory, long min, long max) throws IOException {
+        OptionalLong found = next(directory, min, max);
+        long high = max;
         while (found.isPresent() && found.getAsLong() < high) {
             long middle = found.getAsLong() + (high - found.getAsLong() + 1) / 2;
             OptionalLong higher = next(directory, middle, high);
@@ -124,12 +124,12 @@ final class JournalRows {
         return found;
     }
 
-    private OptionalLong next(String directory, long least, long most) throws IOException {
-        if (least > most) return OptionalLong.empty();
-        List<Row> row = database.list(directory, HEX.toHexDigits(least), true, 1);
+    private OptionalLong next(String directory, long min, long max) throws IOException {
+        if (min > max) return OptionalLong.empty();
+        List<Row> row = database.list(directory, HEX.toHexDigits(min), true, 1);
         if (row.isEmpty()) return OptionalLong.empty();
         long number = HexFormat.fromHexDigitsToLong(row.getFirst().name());
-        return number <= most ? OptionalLong.of(number) : OptionalLong.empty();
+        return number <= max ? OptionalLong.of(number) : OptionalLong.empty();
     }
 
     /** Starts collecting changes, beginning with the removal of empty minutes. */
@@ -147,7 +147,7 @@ final class JournalRows {
     void append(StoreChange.Append record, RowChanges changes) {
         Minute minute = new Minute(record.journal(), record.number() / MINUTE);
         if (!Long.valueOf(minute.minute).equals(listed.get(record.journal()))) {
-            changes.put(directory(record.journal()), HEX.toHexDigits(minute.minute), NOTHING, 0);
+            changes.put(directory(record.journal()), HEX.toHexDigits(minute.minute), EMPTY, 0);
             listing.put(record.journal(), minute.minute);
         }
         changes.put(minute.directory(), HEX.toHexDigits(record.number()), record.bytes().toByteArray(), 0);
@@ -162,13 +162,13 @@ final class JournalRows {
         String from = HEX.toHexDigits(range.first() / MINUTE);
         boolean inclusive = true;
         while (true) {
-            List<Row> minutes = database.list(directory(range.journal()), from, inclusive, PAGE);
+            List<Row> minutes = database.list(directory(range.journal()), from, inclusive, PAGE_SIZE);
             for (Row row : minutes) {
                 Minute minute = new Minute(range.journal(), HexFormat.fromHexDigitsToLong(row.name()));
                 if (minute.minute > range.last() / MINUTE) return;
                 remove(minute, range, changes);
             }
-            if (minutes.size() < PAGE) return;
+            if (minutes.size() < PAGE_SIZE) return;
             from = minutes.getLast().name();
             inclusive = false;
         }
@@ -185,12 +185,12 @@ final class JournalRows {
         String from = HEX.toHexDigits(range.first());
         boolean inclusive = true;
         while (true) {
-            List<Row> page = database.list(minute.directory(), from, inclusive, PAGE);
+            List<Row> page = database.list(minute.directory(), from, inclusive, PAGE_SIZE);
             for (Row row : page) {
                 if (HexFormat.fromHexDigitsToLong(row.name()) > range.last()) return;
                 changes.delete(minute.directory(), row.name());
             }
-            if (page.size() < PAGE) return;
+            if (page.size() < PAGE_SIZE) return;
             from = page.getLast().name();
             inclusive = false;
         }

@@ -35,7 +35,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LargeMoves.class);
     private static final String DIRECTORY = "kelp.moving";
     private static final int MAX_MOVES = 10_000;
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final long MAX_WAIT_SECONDS = 60;
 
     private final FilerStore database;
@@ -44,7 +44,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     private final Ticker ticker;
     private final List<Move> moves = new CopyOnWriteArrayList<>();
     /** Confined to the writer thread. */
-    private int lastNote;
+    private int lastRowNumber;
     /** Confined to the writer thread. */
     private boolean isClosed;
 
@@ -70,8 +70,8 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     void resume() throws IOException {
         for (Row row : database.list(DIRECTORY, "", false, MAX_MOVES)) {
             String[] paths = new String(row.value(), UTF_8).split("\0");
-            lastNote = Integer.parseInt(row.name());
-            show(row.name(), EntryPath.parse(paths[0]), EntryPath.parse(paths[1]));
+            lastRowNumber = Integer.parseInt(row.name());
+            expose(row.name(), EntryPath.parse(paths[0]), EntryPath.parse(paths[1]));
         }
         begin();
     }
@@ -81,17 +81,17 @@ final class LargeMoves implements EntryReader, AutoCloseable {
      *
      * @return the row name, to pass to {@link #expose}
      */
-    String note(EntryPath from, EntryPath to, RowChanges changes) throws IOException {
+    String record(EntryPath from, EntryPath to, RowChanges changes) throws IOException {
         if (moves.size() >= MAX_MOVES) {
             throw new IOException("the contents of " + MAX_MOVES + " renamed directories are still being moved; try again later");
         }
-        String name = "%08d".formatted(++lastNote);
+        String name = "%08d".formatted(++lastRowNumber);
         changes.put(DIRECTORY, name, (from + "\0" + to).getBytes(UTF_8), 0);
         return name;
     }
 
     /** Presents the contents at the new path from now on. They are not physically moved until {@link #begin}. */
-    void show(String row, EntryPath from, EntryPath to) {
+    void expose(String row, EntryPath from, EntryPath to) {
         CountDownLatch done = new CountDownLatch(1);
         Thread thread = Thread.ofVirtual().name("kelp-filer-contents").unstarted(() -> {
             try {
@@ -126,7 +126,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
             } catch (IOException failed) {
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedException();
                 LOG.warn("failed to move the contents of {} (renamed to {}); retrying: {}", from, to, failed.getMessage());
-                ticker.sleep(RETRY);
+                ticker.sleep(RETRY_INTERVAL);
             }
         }
     }
@@ -141,9 +141,9 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         await(move -> move.holds(directory) || move.isWithin(directory));
     }
 
-    private void await(Predicate<Move> concerned) throws IOException {
+    private void await(Predicate<Move> affected) throws IOException {
         for (Move move : moves) {
-            if (!concerned.test(move)) continue;
+            if (!affected.test(move)) continue;
             try {
                 if (move.done.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) continue;
             } catch (InterruptedException interrupted) {

@@ -44,10 +44,10 @@ final class LevelDbRows implements FilerStore {
     private static final int PARTS = 8;
     private static final String MAIN = "_main";
     private static final String BUCKETS = "/buckets/";
-    private static final int CHANGES_TOGETHER = 1000;
+    private static final int BATCH_SIZE = 1000;
     /** Used in place of a database number to mark directories that have been read. */
     private static final int READ = -1;
-    private static final int PLACE_BYTES = Integer.BYTES + 16;
+    private static final int PREFIX_BYTES = Integer.BYTES + 16;
 
     private final Path directory;
     private final Options options = new Options().setCreateIfMissing(true).setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
@@ -112,8 +112,8 @@ final class LevelDbRows implements FilerStore {
 
                 private void change(Change change) throws IOException {
                     try {
-                        change.make();
-                        if (batch.count() < CHANGES_TOGETHER) return;
+                        change.apply();
+                        if (batch.count() < BATCH_SIZE) return;
                         rows.write(fast, batch);
                         batch.clear();
                         progress.run();
@@ -129,7 +129,7 @@ final class LevelDbRows implements FilerStore {
     }
 
     private interface Change {
-        void make() throws RocksDBException;
+        void apply() throws RocksDBException;
     }
 
     private static byte[] numbered(int number, byte[] key) {
@@ -137,7 +137,7 @@ final class LevelDbRows implements FilerStore {
     }
 
     /** Returns the key prefix of a directory's rows. */
-    private byte[] place(String path) {
+    private byte[] prefix(String path) {
         if (path.startsWith(BUCKETS)) {
             int end = path.indexOf('/', BUCKETS.length());
             Integer bucket = buckets.get(end < 0 ? path.substring(BUCKETS.length()) : path.substring(BUCKETS.length(), end));
@@ -146,9 +146,9 @@ final class LevelDbRows implements FilerStore {
         return numbered(0, hash(path));
     }
 
-    private static byte[] key(byte[] place, String name) {
+    private static byte[] key(byte[] prefix, String name) {
         byte[] text = name.getBytes(UTF_8);
-        return ByteBuffer.allocate(place.length + text.length).put(place).put(text).array();
+        return ByteBuffer.allocate(prefix.length + text.length).put(prefix).put(text).array();
     }
 
     private static byte[] hash(String path) {
@@ -161,7 +161,7 @@ final class LevelDbRows implements FilerStore {
 
     @Override
     public Optional<byte[]> find(String parent, String name) throws IOException {
-        return get(key(place(parent), name));
+        return get(key(prefix(parent), name));
     }
 
     @Override
@@ -178,16 +178,16 @@ final class LevelDbRows implements FilerStore {
     }
 
     @Override
-    public List<Row> list(String parent, String from, boolean inclusive, int most) throws IOException {
-        byte[] place = place(parent);
-        byte[] first = key(place, from);
+    public List<Row> list(String parent, String from, boolean inclusive, int limit) throws IOException {
+        byte[] prefix = prefix(parent);
+        byte[] first = key(prefix, from);
         List<Row> page = new ArrayList<>();
         try (RocksIterator found = rows.newIterator()) {
-            for (found.seek(first); found.isValid() && page.size() < most; found.next()) {
+            for (found.seek(first); found.isValid() && page.size() < limit; found.next()) {
                 byte[] key = found.key();
-                if (key.length < place.length || !Arrays.equals(key, 0, place.length, place, 0, place.length)) return page;
+                if (key.length < prefix.length || !Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)) return page;
                 if (!inclusive && Arrays.equals(key, first)) continue;
-                page.add(new Row(new String(key, place.length, key.length - place.length, UTF_8), found.value()));
+                page.add(new Row(new String(key, prefix.length, key.length - prefix.length, UTF_8), found.value()));
             }
             found.status();
             return page;
@@ -197,9 +197,9 @@ final class LevelDbRows implements FilerStore {
     }
 
     /** Marks a directory's rows as read. */
-    void read(String directory) throws IOException {
+    void markRead(String directory) throws IOException {
         try (WriteOptions fast = new WriteOptions().setDisableWAL(true)) {
-            rows.put(fast, numbered(READ, place(directory)), new byte[0]);
+            rows.put(fast, numbered(READ, prefix(directory)), new byte[0]);
         } catch (RocksDBException failed) {
             throw failure(failed);
         }
@@ -208,15 +208,15 @@ final class LevelDbRows implements FilerStore {
     /** Returns the number of entries in directories that have not been read. */
     long countUnread() throws IOException {
         long count = 0;
-        byte[] place = {};
+        byte[] prefix = {};
         boolean isRead = false;
         try (RocksIterator found = rows.newIterator()) {
             for (found.seekToFirst(); found.isValid() && ByteBuffer.wrap(found.key()).getInt() != READ; found.next()) {
                 byte[] key = found.key();
-                if (key.length <= PLACE_BYTES) continue;
-                if (!Arrays.equals(key, 0, PLACE_BYTES, place, 0, place.length)) {
-                    place = Arrays.copyOf(key, PLACE_BYTES);
-                    isRead = rows.get(numbered(READ, place)) != null;
+                if (key.length <= PREFIX_BYTES) continue;
+                if (!Arrays.equals(key, 0, PREFIX_BYTES, prefix, 0, prefix.length)) {
+                    prefix = Arrays.copyOf(key, PREFIX_BYTES);
+                    isRead = rows.get(numbered(READ, prefix)) != null;
                 }
                 if (!isRead && isEntry(Arrays.copyOfRange(key, Integer.BYTES, key.length), found.value())) count++;
             }
@@ -250,7 +250,7 @@ final class LevelDbRows implements FilerStore {
     }
 
     @Override
-    public int mostTogether() {
+    public int maxAtomicChanges() {
         return 1;
     }
 

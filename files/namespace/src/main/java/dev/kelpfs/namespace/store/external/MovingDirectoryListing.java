@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /** Lists a directory whose entries are being moved from an old path to a new one. */
 final class MovingDirectoryListing {
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     private final DatabaseEntries stored;
     private final EntryPath old;
@@ -28,18 +28,18 @@ final class MovingDirectoryListing {
         NameRange rest = names;
         while (true) {
             // Read in this order: anything that left the old path before it was read is at the new one by now.
-            List<Entry> left = page(old, rest);
-            List<Entry> arrived = page(now, rest);
+            List<Entry> atOldPath = page(old, rest);
+            List<Entry> atNewPath = page(now, rest);
             TreeMap<String, Entry> both = new TreeMap<>(NameOrder.BY_BYTES);
-            left.forEach(entry -> both.put(entry.getName(), entry));
-            arrived.forEach(entry -> both.putIfAbsent(entry.getName(), entry));
+            atOldPath.forEach(entry -> both.put(entry.getName(), entry));
+            atNewPath.forEach(entry -> both.putIfAbsent(entry.getName(), entry));
             // Either path may have more names past the end of a full page.
-            if (left.size() == PAGE) both.tailMap(left.getLast().getName(), false).clear();
-            if (arrived.size() == PAGE) both.tailMap(arrived.getLast().getName(), false).clear();
+            if (atOldPath.size() == PAGE_SIZE) both.tailMap(atOldPath.getLast().getName(), false).clear();
+            if (atNewPath.size() == PAGE_SIZE) both.tailMap(atNewPath.getLast().getName(), false).clear();
             for (Entry entry : both.values()) {
                 if (!visitor.test(entry)) return;
             }
-            if (left.size() < PAGE && arrived.size() < PAGE) return;
+            if (atOldPath.size() < PAGE_SIZE && atNewPath.size() < PAGE_SIZE) return;
             rest = names.continuedAfter(both.lastKey());
         }
     }
@@ -48,7 +48,7 @@ final class MovingDirectoryListing {
         List<Entry> page = new ArrayList<>();
         stored.list(directory, names, entry -> {
             page.add(entry);
-            return page.size() < PAGE;
+            return page.size() < PAGE_SIZE;
         });
         return page;
     }

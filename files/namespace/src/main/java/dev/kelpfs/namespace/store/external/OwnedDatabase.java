@@ -29,11 +29,11 @@ final class OwnedDatabase implements FilerStore {
     private static final Logger LOG = LoggerFactory.getLogger(OwnedDatabase.class);
     private static final String DIRECTORY = "kelp.filer";
     private static final String NAME = "owner";
-    private static final Duration BEAT = Duration.ofSeconds(1);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
     /** Ownership must be rechecked after this long without a heartbeat. */
-    private static final Duration LATE = Duration.ofSeconds(3);
+    private static final Duration OWNERSHIP_RECHECK_AGE = Duration.ofSeconds(3);
     /** Number of missed heartbeats, one per second, after which the owner is considered stopped. */
-    private static final int SILENT_BEATS = 4;
+    private static final int MAX_MISSED_HEARTBEATS = 4;
 
     private final FilerStore database;
     private final StoreOwner self;
@@ -41,18 +41,18 @@ final class OwnedDatabase implements FilerStore {
     private final PeriodicTask task;
     /** Guarded by {@code this}, which also serializes all writes to the database. */
     @GuardedBy("this")
-    private long beats;
+    private long heartbeats;
     /** Time of the last heartbeat. */
     @GuardedBy("this")
-    private long beatNanos;
-    private volatile boolean isLost;
+    private long lastHeartbeatNanos;
+    private volatile boolean isFenced;
 
     private OwnedDatabase(FilerStore database, StoreOwner self) {
         this.database = database;
         this.self = self;
         this.id = HexFormat.of().toHexDigits(self.random().nextLong());
         this.task = new PeriodicTask("metadata store ownership heartbeat", Thread.ofVirtual().name("kelp-filer-owner").factory(),
-                self.ticker(), BEAT, this::checkUnlessLost);
+                self.ticker(), HEARTBEAT_INTERVAL, this::checkUnlessFenced);
     }
 
     /**
@@ -60,10 +60,10 @@ final class OwnedDatabase implements FilerStore {
      *
      * @throws IOException if another filer is using it ({@link DatabaseInUseException}) or it fails
      */
-    static OwnedDatabase take(FilerStore database, StoreOwner self) throws IOException {
+    static OwnedDatabase acquire(FilerStore database, StoreOwner self) throws IOException {
         Optional<byte[]> owner = database.find(DIRECTORY, NAME);
-        for (int i = 0; owner.isPresent() && i < SILENT_BEATS; i++) {
-            if (i == 1) LOG.info("waiting {} s to check whether another filer is using {}", SILENT_BEATS - 1, database);
+        for (int i = 0; owner.isPresent() && i < MAX_MISSED_HEARTBEATS; i++) {
+            if (i == 1) LOG.info("waiting {} s to check whether another filer is using {}", MAX_MISSED_HEARTBEATS - 1, database);
             pause(self.ticker());
             Optional<byte[]> now = database.find(DIRECTORY, NAME);
             if (now.isPresent() && !Arrays.equals(now.get(), owner.get())) {
@@ -72,7 +72,7 @@ final class OwnedDatabase implements FilerStore {
             owner = now;
         }
         OwnedDatabase owned = new OwnedDatabase(database, self);
-        owned.beat();
+        owned.heartbeat();
         if (owner.isPresent()) {
             // Other filers may have been waiting out the same crash. The last writer wins.
             pause(self.ticker());
@@ -86,35 +86,35 @@ final class OwnedDatabase implements FilerStore {
         String[] parts = new String(owner, US_ASCII).split(" ");
         try {
             return parts.length < 3 ? Optional.empty() : Optional.of(ServerAddress.parse(parts[2]));
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
 
     private static void pause(Ticker ticker) throws IOException {
         try {
-            ticker.sleep(BEAT);
+            ticker.sleep(HEARTBEAT_INTERVAL);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupted);
         }
     }
 
-    private void checkUnlessLost() {
+    private void checkUnlessFenced() {
         try {
-            if (!isLost) check();
-        } catch (IOException away) {
+            if (!isFenced) check();
+        } catch (IOException unavailable) {
             // The failure is reported to any reader or writer.
-            LOG.debug("failed to write the ownership heartbeat", away);
+            LOG.debug("failed to write the ownership heartbeat", unavailable);
         }
     }
 
     private void check() throws IOException {
         if (isTaken()) {
-            isLost = true;
+            isFenced = true;
             self.lost().accept("fenced: another filer now owns the metadata store " + database + "; rejecting writes");
         } else {
-            beat();
+            heartbeat();
         }
     }
 
@@ -123,18 +123,18 @@ final class OwnedDatabase implements FilerStore {
         return owner.isPresent() && !new String(owner.get(), US_ASCII).startsWith(id);
     }
 
-    private synchronized void beat() throws IOException {
-        beats++;
-        String value = id + " " + beats + self.address().map(address -> " " + address).orElse("");
+    private synchronized void heartbeat() throws IOException {
+        heartbeats++;
+        String value = id + " " + heartbeats + self.address().map(address -> " " + address).orElse("");
         database.write(List.of(new RowChange.Put(DIRECTORY, NAME, value.getBytes(US_ASCII), 0)));
-        beatNanos = self.ticker().nanos();
+        lastHeartbeatNanos = self.ticker().nanos();
     }
 
     @Override
     public synchronized void write(List<RowChange> changes) throws IOException {
         // This process may have been paused long enough for another one to take over.
-        if (!isLost && self.ticker().since(beatNanos).compareTo(LATE) >= 0) check();
-        if (isLost) throw new IOException("fenced: another filer now owns the metadata store " + database + "; stop one of the two");
+        if (!isFenced && self.ticker().since(lastHeartbeatNanos).compareTo(OWNERSHIP_RECHECK_AGE) >= 0) check();
+        if (isFenced) throw new IOException("fenced: another filer now owns the metadata store " + database + "; stop one of the two");
         database.write(changes);
     }
 
@@ -149,13 +149,13 @@ final class OwnedDatabase implements FilerStore {
     }
 
     @Override
-    public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
-        return database.list(directory, from, inclusive, most);
+    public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
+        return database.list(directory, from, inclusive, limit);
     }
 
     @Override
-    public void requireLists(String directory) throws IOException {
-        database.requireLists(directory);
+    public void requireListableTree(String directory) throws IOException {
+        database.requireListableTree(directory);
     }
 
     @Override
@@ -164,13 +164,13 @@ final class OwnedDatabase implements FilerStore {
     }
 
     @Override
-    public int mostTogether() {
-        return database.mostTogether();
+    public int maxAtomicChanges() {
+        return database.maxAtomicChanges();
     }
 
     @Override
-    public long mostBytesTogether() {
-        return database.mostBytesTogether();
+    public long maxAtomicBytes() {
+        return database.maxAtomicBytes();
     }
 
     @Override
@@ -187,7 +187,7 @@ final class OwnedDatabase implements FilerStore {
     public void close() throws IOException {
         try (database) {
             task.close();
-            if (!isLost) write(List.of(new RowChange.Delete(DIRECTORY, NAME)));
+            if (!isFenced) write(List.of(new RowChange.Delete(DIRECTORY, NAME)));
         }
     }
 

@@ -60,17 +60,17 @@ final class PathDatabases implements FilerStore {
     }
 
     @Override
-    public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
+    public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
         Place place = place(directory);
-        return place.database.list(place.directory, from, inclusive, most);
+        return place.database.list(place.directory, from, inclusive, limit);
     }
 
     @Override
-    public void requireLists(String directory) throws IOException {
+    public void requireListableTree(String directory) throws IOException {
         Place place = place(directory);
-        place.database.requireLists(place.directory);
+        place.database.requireListableTree(place.directory);
         for (Map.Entry<String, FilerStore> other : others.entrySet()) {
-            if (other.getKey().startsWith(directory + "/")) other.getValue().requireLists("/");
+            if (other.getKey().startsWith(directory + "/")) other.getValue().requireListableTree("/");
         }
     }
 
@@ -110,11 +110,11 @@ final class PathDatabases implements FilerStore {
     }
 
     /** Returns whether these changes, plus one internal change, can be applied atomically. */
-    boolean makesTogether(List<RowChange> changes) {
-        return changes.size() < main.mostTogether()
+    boolean canApplyAtomically(List<RowChange> changes) {
+        return changes.size() < main.maxAtomicChanges()
                 && (others.isEmpty() || changes.stream().allMatch(change -> place(change).database == main))
-                && (main.mostBytesTogether() == Long.MAX_VALUE
-                        || changes.stream().mapToLong(PathDatabases::bytes).sum() <= main.mostBytesTogether());
+                && (main.maxAtomicBytes() == Long.MAX_VALUE
+                        || changes.stream().mapToLong(PathDatabases::bytes).sum() <= main.maxAtomicBytes());
     }
 
     /** Groups changes by database, keyed by its directory. The main database's key is the empty string. */
@@ -125,7 +125,7 @@ final class PathDatabases implements FilerStore {
     }
 
     /** Returns whether a change goes to a path-specific database. */
-    boolean isElsewhere(RowChange change) {
+    boolean isPathSpecific(RowChange change) {
         return !others.isEmpty() && place(change).database != main;
     }
 
@@ -148,8 +148,8 @@ final class PathDatabases implements FilerStore {
     }
 
     @Override
-    public int mostTogether() {
-        return others.isEmpty() ? main.mostTogether() : 1;
+    public int maxAtomicChanges() {
+        return others.isEmpty() ? main.maxAtomicChanges() : 1;
     }
 
     @Override

@@ -28,8 +28,8 @@ final class PendingRollbacks {
      * After a failure that took this long, changes fail fast for a while, so that they do not block all other changes
      * each time.
      */
-    private static final Duration SLOW = Duration.ofSeconds(1);
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration SLOW_FAILURE_THRESHOLD = Duration.ofSeconds(1);
+    private static final Duration FAIL_FAST_PERIOD = Duration.ofSeconds(5);
 
     private final PathDatabases database;
     private final Ticker ticker;
@@ -49,15 +49,15 @@ final class PendingRollbacks {
     /** Loads the rollbacks left by a previous run. */
     void resume() throws IOException {
         for (Map.Entry<String, ChangeRecord> each : records.entrySet()) {
-            Optional<ChangeRecord.Recorded> left = each.getValue().read();
-            if (left.isEmpty()) continue;
-            if (ReferenceEvents.areThereAfter(left.get().time(), database)) forget(each.getKey());
-            else before.put(each.getKey(), left.get().changes());
+            Optional<ChangeRecord.Recorded> recorded = each.getValue().read();
+            if (recorded.isEmpty()) continue;
+            if (SeaweedEvents.existAfter(recorded.get().time(), database)) forget(each.getKey());
+            else before.put(each.getKey(), recorded.get().changes());
         }
     }
 
     /** Returns a view of the entries with the pending rollbacks applied. */
-    EntryReader over(EntryReader stored) throws IOException {
+    EntryReader overlay(EntryReader stored) throws IOException {
         if (before.isEmpty()) return stored;
         PendingEntries entries = new PendingEntries(stored);
         for (List<RowChange> rows : before.values()) {
@@ -89,7 +89,7 @@ final class PendingRollbacks {
     private void restore(Set<String> locations) throws IOException {
         for (String location : locations) {
             Failure last = failures.get(location);
-            if (last != null && ticker.since(last.nanos).compareTo(PAUSE) < 0) throw new IOException(last.reason.getMessage(), last.reason);
+            if (last != null && ticker.since(last.nanos).compareTo(FAIL_FAST_PERIOD) < 0) throw new IOException(last.reason.getMessage(), last.reason);
             List<RowChange> rows = before.get(location);
             if (rows == null) continue;
             // Most of these rows were never written. A full database would reject rewriting them, and could then never
@@ -120,13 +120,13 @@ final class PendingRollbacks {
 
     /** Reads the rows that a change would replace. */
     PreflightRows read(List<RowChange> changes, EntryReader entries, Instant now) throws IOException {
-        return noting(database.byLocation(changes).keySet(), () -> PreflightRows.of(changes, database, entries, now));
+        return trackingFailures(database.byLocation(changes).keySet(), () -> PreflightRows.of(changes, database, entries, now));
     }
 
     /** Writes rows, in one batch per database. */
     void write(List<RowChange> rows) throws IOException {
         for (Map.Entry<String, List<RowChange>> part : database.byLocation(rows).entrySet()) {
-            noting(Set.of(part.getKey()), () -> {
+            trackingFailures(Set.of(part.getKey()), () -> {
                 database.write(part.getValue());
                 return part;
             });
@@ -138,12 +138,12 @@ final class PendingRollbacks {
     }
 
     /** Runs a call, recording a slow failure of any of these databases. */
-    private <T> T noting(Set<String> locations, Call<T> call) throws IOException {
+    private <T> T trackingFailures(Set<String> locations, Call<T> call) throws IOException {
         long begin = ticker.nanos();
         try {
             return call.run();
         } catch (IOException failed) {
-            if (ticker.since(begin).compareTo(SLOW) >= 0) {
+            if (ticker.since(begin).compareTo(SLOW_FAILURE_THRESHOLD) >= 0) {
                 for (String location : locations) if (!location.isEmpty()) failures.put(location, new Failure(ticker.nanos(), failed));
             }
             throw failed;
@@ -155,7 +155,7 @@ final class PendingRollbacks {
      *
      * @return the rows for the main database
      */
-    List<RowChange> keep(List<RowChange> rows, Instant now) throws IOException {
+    List<RowChange> defer(List<RowChange> rows, Instant now) throws IOException {
         List<RowChange> first = List.of();
         for (Map.Entry<String, List<RowChange>> part : database.byLocation(rows).entrySet()) {
             if (part.getKey().isEmpty()) {

@@ -26,15 +26,15 @@ import java.util.Optional;
  */
 record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader entries) {
     /** Every database accepts values up to this size. */
-    private static final int MAX_USUAL_VALUE = 64 << 10;
-    private static final int MAX_USUAL_KEY = 255;
-    private static final int MAX_USUAL_DIRECTORY = 1024;
-    private static final String USUAL_SIGNS = "-_.=+@,~/ :;()[]{}#!&";
-    private static final byte[] NOTHING = {};
+    private static final int MAX_SAFE_VALUE_BYTES = 64 << 10;
+    private static final int MAX_SAFE_KEY_BYTES = 255;
+    private static final int MAX_SAFE_DIRECTORY_BYTES = 1024;
+    private static final String SAFE_PUNCTUATION = "-_.=+@,~/ :;()[]{}#!&";
+    private static final byte[] EMPTY = {};
 
     /** Reads the rows that a change's preflight rows would replace. */
     static PreflightRows of(List<RowChange> changes, PathDatabases database, EntryReader stored, Instant now) throws IOException {
-        List<RowChange> rows = changes.stream().filter(change -> isUnusual(change) || database.isElsewhere(change)).toList();
+        List<RowChange> rows = changes.stream().filter(change -> isUnusual(change) || database.isPathSpecific(change)).toList();
         List<RowChange> before = new ArrayList<>();
         PendingEntries entries = new PendingEntries(stored);
         for (RowChange row : rows) {
@@ -42,7 +42,7 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
                 case RowChange.Put(String directory, String name, byte[] _, int _) ->
                     before.add(before(directory, name, database.find(directory, name), entries, now));
                 case RowChange.PutValue(byte[] key, byte[] _) -> {
-                    byte[] value = database.value(key).orElse(NOTHING);
+                    byte[] value = database.value(key).orElse(EMPTY);
                     before.add(new RowChange.PutValue(key, value));
                     entries.set(ByteString.copyFrom(key), ByteString.copyFrom(value));
                 }
@@ -67,9 +67,9 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
 
     private static boolean isUnusual(RowChange change) {
         return switch (change) {
-            case RowChange.Put put -> put.value().length > MAX_USUAL_VALUE
-                    || isUnusual(put.name(), MAX_USUAL_KEY) || isUnusual(put.directory(), MAX_USUAL_DIRECTORY);
-            case RowChange.PutValue put -> put.value().length > MAX_USUAL_VALUE || put.key().length > MAX_USUAL_KEY;
+            case RowChange.Put put -> put.value().length > MAX_SAFE_VALUE_BYTES
+                    || isUnusual(put.name(), MAX_SAFE_KEY_BYTES) || isUnusual(put.directory(), MAX_SAFE_DIRECTORY_BYTES);
+            case RowChange.PutValue put -> put.value().length > MAX_SAFE_VALUE_BYTES || put.key().length > MAX_SAFE_KEY_BYTES;
             case RowChange.Delete _, RowChange.Clear _ -> false;
         };
     }
@@ -80,11 +80,11 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
      */
     private static boolean isUnusual(String text, int maxBytes) {
         return text.getBytes(UTF_8).length > maxBytes || text.startsWith(" ") || text.endsWith(" ")
-                || !text.chars().allMatch(PreflightRows::isUsual);
+                || !text.chars().allMatch(PreflightRows::isSafe);
     }
 
-    private static boolean isUsual(int letter) {
-        return USUAL_SIGNS.indexOf(letter) >= 0
+    private static boolean isSafe(int letter) {
+        return SAFE_PUNCTUATION.indexOf(letter) >= 0
                 || (Character.isUnicodeIdentifierPart(letter) && !Character.isIdentifierIgnorable(letter));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Collects row and value changes to apply together. Only the last change to each row is kept. */
 final class RowChanges {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     /** Changes by target: a {@link Place}, or the key of a value. */
     private final Map<Object, RowChange> changes = new LinkedHashMap<>();
@@ -30,7 +30,7 @@ final class RowChanges {
     }
 
     void putValue(ByteString key, ByteString value) {
-        changes.put(key, new RowChange.PutValue(key.toByteArray(), value.isEmpty() ? NOTHING : value.toByteArray()));
+        changes.put(key, new RowChange.PutValue(key.toByteArray(), value.isEmpty() ? EMPTY : value.toByteArray()));
     }
 
     List<RowChange> list() {

@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
  */
 final class RowValue {
     /** Entries with more chunks than this are compressed if that saves at least 10%. */
-    private static final int CHUNKS_UNCOMPRESSED = 50;
+    private static final int MAX_UNCOMPRESSED_CHUNKS = 50;
     private static final int GZIP_1 = 0x1f;
     private static final int GZIP_2 = 0x8b;
 
@@ -22,7 +22,7 @@ final class RowValue {
 
     static byte[] encode(Entry entry) throws IOException {
         byte[] plain = EntryCodec.encode(entry);
-        if (entry.getChunksCount() <= CHUNKS_UNCOMPRESSED) return plain;
+        if (entry.getChunksCount() <= MAX_UNCOMPRESSED_CHUNKS) return plain;
         ByteArrayOutputStream compressed = new ByteArrayOutputStream(plain.length);
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write(plain);

@@ -22,11 +22,11 @@ import java.nio.file.Path;
  */
 final class LogRecords {
     private static final int BLOCK = 32 << 10;
-    private static final int LENGTH_AT = 4;
-    private static final int KIND_AT = 6;
+    private static final int LENGTH_OFFSET = 4;
+    private static final int KIND_OFFSET = 6;
     private static final int HEADER = 7;
-    private static final int MOST_BYTES = 1 << 30;
-    private static final int WHOLE = 1;
+    private static final int MAX_RECORD_BYTES = 1 << 30;
+    private static final int FULL = 1;
     private static final int FIRST = 2;
     private static final int LAST = 4;
 
@@ -55,8 +55,8 @@ final class LogRecords {
                 CheckedBytes.fill(block.clear(), file, at);
                 records.addAll(block.flip());
             }
-        } catch (IOException damaged) {
-            throw new IOException("cannot read " + path + ": " + damaged.getMessage(), damaged);
+        } catch (IOException corrupt) {
+            throw new IOException("cannot read " + path + ": " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -64,18 +64,18 @@ final class LogRecords {
     private void addAll(ByteBuffer block) throws IOException {
         int at = 0;
         while (at + HEADER <= block.limit()) {
-            int length = Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
-            int kind = block.get(at + KIND_AT);
+            int length = Short.toUnsignedInt(block.getShort(at + LENGTH_OFFSET));
+            int kind = block.get(at + KIND_OFFSET);
             // Preallocated space that was never used.
             if (kind == 0 && length == 0) return;
             // A torn tail left by a killed writer.
             if (at + HEADER + length > block.limit() && block.limit() < BLOCK) return;
             if (at + HEADER + length > block.limit()) throw new IOException("fragment extends past the end of its block");
-            if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_AT, length + 1)) throw new IOException("checksum mismatch");
-            if (kind == WHOLE || kind == FIRST) record.reset();
-            if (record.size() + length > MOST_BYTES) throw new IOException("record exceeds " + MOST_BYTES + " bytes");
+            if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_OFFSET, length + 1)) throw new IOException("checksum mismatch");
+            if (kind == FULL || kind == FIRST) record.reset();
+            if (record.size() + length > MAX_RECORD_BYTES) throw new IOException("record exceeds " + MAX_RECORD_BYTES + " bytes");
             record.write(block.array(), at + HEADER, length);
-            if (kind == WHOLE || kind == LAST) reader.read(CodedInputStream.newInstance(record.toByteArray()));
+            if (kind == FULL || kind == LAST) reader.read(CodedInputStream.newInstance(record.toByteArray()));
             at += HEADER + length;
         }
     }

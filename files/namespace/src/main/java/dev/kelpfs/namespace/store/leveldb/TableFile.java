@@ -31,7 +31,7 @@ final class TableFile implements AutoCloseable {
     private static final int FOOTER = 48;
     private static final long MAGIC = 0xdb4775248b80fb57L;
     private static final int TRAILER = 5;
-    private static final int MOST_BYTES = 1 << 30;
+    private static final int MAX_BLOCK_BYTES = 1 << 30;
     private static final int PLAIN = 0;
     private static final int SNAPPY = 1;
 
@@ -59,8 +59,8 @@ final class TableFile implements AutoCloseable {
     static void read(Path path, Disk disk, Rows rows) throws IOException {
         try (TableFile table = new TableFile(disk.open(path, Disk.Open.READ))) {
             table.readAll(rows);
-        } catch (IOException damaged) {
-            throw new IOException("cannot read " + path + ": " + damaged.getMessage(), damaged);
+        } catch (IOException corrupt) {
+            throw new IOException("cannot read " + path + ": " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -69,11 +69,11 @@ final class TableFile implements AutoCloseable {
         if (ByteBuffer.wrap(footer).order(ByteOrder.LITTLE_ENDIAN).getLong(FOOTER - Long.BYTES) != MAGIC) {
             throw new IOException("not a LevelDB table");
         }
-        CodedInputStream places = CodedInputStream.newInstance(footer);
-        places.readRawVarint64();
-        places.readRawVarint64();
-        entries(block(places), (last, place) ->
-                entries(block(CodedInputStream.newInstance(place)), (key, value) -> rows.add(RowKey.decode(key), value)));
+        CodedInputStream handles = CodedInputStream.newInstance(footer);
+        handles.readRawVarint64();
+        handles.readRawVarint64();
+        entries(block(handles), (last, handle) ->
+                entries(block(CodedInputStream.newInstance(handle)), (key, value) -> rows.add(RowKey.decode(key), value)));
     }
 
     private byte[] bytes(long from, int length) throws IOException {
@@ -83,10 +83,10 @@ final class TableFile implements AutoCloseable {
         return target.array();
     }
 
-    private byte[] block(CodedInputStream place) throws IOException {
-        long offset = place.readRawVarint64();
-        long size = place.readRawVarint64();
-        if (size < 0 || size > MOST_BYTES) throw new IOException("invalid block size: " + Long.toUnsignedString(size) + " bytes");
+    private byte[] block(CodedInputStream handle) throws IOException {
+        long offset = handle.readRawVarint64();
+        long size = handle.readRawVarint64();
+        if (size < 0 || size > MAX_BLOCK_BYTES) throw new IOException("invalid block size: " + Long.toUnsignedString(size) + " bytes");
         byte[] stored = bytes(offset, (int) size + TRAILER);
         int sum = ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN).getInt(stored.length - Integer.BYTES);
         if (sum != CheckedBytes.checksum(stored, 0, stored.length - Integer.BYTES)) {
@@ -105,8 +105,8 @@ final class TableFile implements AutoCloseable {
         try {
             new Snappy().decode(Unpooled.wrappedBuffer(content), plain);
             return Arrays.copyOf(plain.array(), plain.readableBytes());
-        } catch (DecompressionException damaged) {
-            throw new IOException("cannot decompress a block: " + damaged.getMessage(), damaged);
+        } catch (DecompressionException corrupt) {
+            throw new IOException("cannot decompress a block: " + corrupt.getMessage(), corrupt);
         }
     }
 
@@ -118,13 +118,13 @@ final class TableFile implements AutoCloseable {
         CodedInputStream in = CodedInputStream.newInstance(block, 0, (int) end);
         byte[] key = {};
         while (!in.isAtEnd()) {
-            int common = in.readRawVarint32();
-            int more = in.readRawVarint32();
+            int shared = in.readRawVarint32();
+            int unshared = in.readRawVarint32();
             int length = in.readRawVarint32();
-            if (common < 0 || common > key.length) throw new IOException("invalid key: shares " + common + " bytes with a previous key of " + key.length + " bytes");
-            byte[] rest = in.readRawBytes(more);
-            key = Arrays.copyOf(key, common + more);
-            System.arraycopy(rest, 0, key, common, more);
+            if (shared < 0 || shared > key.length) throw new IOException("invalid key: shares " + shared + " bytes with a previous key of " + key.length + " bytes");
+            byte[] rest = in.readRawBytes(unshared);
+            key = Arrays.copyOf(key, shared + unshared);
+            System.arraycopy(rest, 0, key, shared, unshared);
             entries.add(key, in.readRawBytes(length));
         }
     }

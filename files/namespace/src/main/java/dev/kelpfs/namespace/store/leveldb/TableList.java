@@ -28,12 +28,12 @@ import java.util.Map;
  * Source: https://github.com/google/leveldb/blob/main/doc/impl.md and db/version_edit.cc there.
  */
 final class TableList {
-    private static final String ORDER = "leveldb.BytewiseComparator";
-    private static final int MOST_NAME_BYTES = 100;
+    private static final String COMPARATOR = "leveldb.BytewiseComparator";
+    private static final int MAX_NAME_BYTES = 100;
 
     private final Map<Long, Table> tables = new HashMap<>();
     private long firstLog;
-    private long logBefore;
+    private long previousLog;
 
     /**
      * A table in the manifest.
@@ -52,7 +52,7 @@ final class TableList {
 
     private static String current(Path path, Disk disk) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer name = ByteBuffer.allocate(MOST_NAME_BYTES);
+            ByteBuffer name = ByteBuffer.allocate(MAX_NAME_BYTES);
             CheckedBytes.fill(name, file, 0);
             return US_ASCII.decode(name.flip()).toString().strip();
         }
@@ -62,7 +62,7 @@ final class TableList {
         while (!record.isAtEnd()) {
             int field = record.readRawVarint32();
             switch (field) {
-                case 1 -> requireOrder(new String(record.readByteArray(), US_ASCII));
+                case 1 -> requireComparator(new String(record.readByteArray(), US_ASCII));
                 case 2 -> firstLog = record.readRawVarint64();
                 case 3, 4 -> record.readRawVarint64();
                 case 5 -> {
@@ -80,14 +80,14 @@ final class TableList {
                     tables.put(number, new Table(level, number, RowKey.decode(record.readByteArray())));
                     record.readByteArray();
                 }
-                case 9 -> logBefore = record.readRawVarint64();
+                case 9 -> previousLog = record.readRawVarint64();
                 default -> throw new IOException("unknown field " + field);
             }
         }
     }
 
-    private static void requireOrder(String order) throws IOException {
-        if (!order.equals(ORDER)) throw new IOException("expected comparator " + ORDER + ", got " + order);
+    private static void requireComparator(String order) throws IOException {
+        if (!order.equals(COMPARATOR)) throw new IOException("expected comparator " + COMPARATOR + ", got " + order);
     }
 
     /**
@@ -103,6 +103,6 @@ final class TableList {
 
     /** Returns whether a log contains changes that are not in any table. */
     boolean isNeeded(long log) {
-        return log >= firstLog || log == logBefore;
+        return log >= firstLog || log == previousLog;
     }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class CassandraStoreTest extends DatabaseStoreContract {
     private static TestDirectory directory;
     private static CassandraServer server;
-    private static int places;
+    private static int keyspaces;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
@@ -57,8 +57,8 @@ class CassandraStoreTest extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyPlace() {
-        String keyspace = "place" + ++places;
+    DatabaseChoice emptyDatabase() {
+        String keyspace = "place" + ++keyspaces;
         try (CqlSession session = session()) {
             session.execute("CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
         }
@@ -88,9 +88,9 @@ class CassandraStoreTest extends DatabaseStoreContract {
         @Override
         protected FilerStore open() throws Exception {
             if (place == null) {
-                emptyPlace();
+                emptyDatabase();
                 place = Databases.choice(
-                        "cassandra", Map.of("hosts", server.address(), "keyspace", "place" + places, "localDC", "datacenter1"));
+                        "cassandra", Map.of("hosts", server.address(), "keyspace", "place" + keyspaces, "localDC", "datacenter1"));
             }
             return place.open();
         }
@@ -98,11 +98,11 @@ class CassandraStoreTest extends DatabaseStoreContract {
 
     /** Checks the row layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
-    void hasTheLayoutOfTheReference() throws IOException {
+    void layoutMatchesSeaweed() throws IOException {
         put("/a/f", 1);
         store().apply(List.of(new StoreChange.PutValue(ByteString.copyFromUtf8("filer.store.id"), ByteString.copyFromUtf8("v"))));
         try (CqlSession session = session()) {
-            String table = "place" + places + ".filemeta";
+            String table = "place" + keyspaces + ".filemeta";
             // The hash is the first eight bytes of the directory's MD5.
             Row entry = session.execute("SELECT * FROM " + table + " WHERE dirhash = 448519926783584983 AND directory = '/a'").one();
             assertThat(entry).isNotNull();
@@ -117,7 +117,7 @@ class CassandraStoreTest extends DatabaseStoreContract {
 
     /** Cassandra accepts rows of up to 16 MiB by default. */
     @Test
-    void goesOnAfterAnEntryThatIsTooLarge() throws IOException {
+    void recoversAfterOversizedEntry() throws IOException {
         put("/a/f", 1);
         Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[20 << 20])).build();
         assertThatThrownBy(() -> store().apply(List.of(new StoreChange.Put(path("/a/f"), large))))
@@ -129,17 +129,17 @@ class CassandraStoreTest extends DatabaseStoreContract {
 
     /** A single partition for all names would be too large. Source: docs/protocol/filer.md, Stored entries. */
     @Test
-    void givesNamesOfSuperLargeDirectoriesAPartitionEach() throws IOException {
-        emptyPlace();
+    void usesPartitionPerNameInSuperLargeDirectories() throws IOException {
+        emptyDatabase();
         DatabaseChoice place = Databases.choice("cassandra2", Map.of(
-                "hosts", server.address(), "keyspace", "place" + places, "superLargeDirectories", "/a"));
+                "hosts", server.address(), "keyspace", "place" + keyspaces, "superLargeDirectories", "/a"));
         try (ExternalStore large = Databases.open(place); CqlSession session = session()) {
             large.apply(List.of(new StoreChange.Put(path("/a/f"), entry("f", 1)), new StoreChange.Put(path("/b/f"), entry("f", 2))));
             assertThat(large.find(path("/a/f"))).contains(entry("f", 1));
             assertThat(large.find(path("/b/f"))).contains(entry("f", 2));
             // The key is a prefix of the directory's MD5, followed by the name.
             List<Row> rows = session.execute(
-                    "SELECT name FROM place" + places + ".filemeta WHERE directory = '0639f' ALLOW FILTERING").all();
+                    "SELECT name FROM place" + keyspaces + ".filemeta WHERE directory = '0639f' ALLOW FILTERING").all();
             assertThat(rows).extracting(row -> row.getString("name")).containsExactly("");
             assertThatThrownBy(() -> large.list(path("/a"), NameRange.ALL, entry -> true))
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
@@ -147,10 +147,10 @@ class CassandraStoreTest extends DatabaseStoreContract {
     }
 
     @Test
-    void speaksTls() throws IOException {
-        emptyPlace();
+    void supportsTls() throws IOException {
+        emptyDatabase();
         StoreSettings settings = StoreSettings.of("cassandra2", Map.of(
-                "hosts", server.address(), "keyspace", "place" + places,
+                "hosts", server.address(), "keyspace", "place" + keyspaces,
                 "ssl_ca_path", CassandraServer.authority(directory.path()).toString()));
         TextFileReader files = file -> Optional.of(Files.readString(file));
         try (FilerStore store = Databases.choice(new StoreSettings("cassandra2", settings.configuration(), files)).open()) {
@@ -160,7 +160,7 @@ class CassandraStoreTest extends DatabaseStoreContract {
     }
 
     @Test
-    void saysHowToCreateAMissingKeyspace() {
+    void explainsHowToCreateMissingKeyspace() {
         assertThatThrownBy(() -> Databases.open(choice("none")))
                 .isInstanceOf(IOException.class).hasMessageContaining("CREATE KEYSPACE none");
     }

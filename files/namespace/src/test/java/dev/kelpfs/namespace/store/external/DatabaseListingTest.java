@@ -26,24 +26,24 @@ class DatabaseListingTest {
     private final MemoryRows.Connection database = new MemoryRows(1000).connect(Long.MAX_VALUE);
 
     @Test
-    void asksForWhatTheReaderExpects() throws Exception {
+    void requestsOnlyExpectedRowCount() throws Exception {
         try (EntryStore store = MemoryRows.open(database)) {
             List<StoreChange> files = new ArrayList<>();
             for (int i = 0; i < 600; i++) files.add(new StoreChange.Put(DIRECTORY.child("%04d".formatted(i)), Entry.getDefaultInstance()));
             store.apply(files);
             InstantSource clock = InstantSource.system();
-            try (Namespace names = Namespace.open(store, ChangeLog.open(store, clock, new Seed(1).random()), clock,
+            try (Namespace namespace = Namespace.open(store, ChangeLog.open(store, clock, new Seed(1).random()), clock,
                     new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
-                assertThat(pages(names, 100)).containsExactly(100);
-                assertThat(pages(names, 500)).as("the first page is small because entries may be large").containsExactly(256, 244);
+                assertThat(pages(namespace, 100)).containsExactly(100);
+                assertThat(pages(namespace, 500)).as("the first page is small because entries may be large").containsExactly(256, 244);
             }
         }
     }
 
-    private List<Integer> pages(Namespace names, int shown) throws Exception {
+    private List<Integer> pages(Namespace namespace, int shown) throws Exception {
         database.pages().clear();
         List<String> seen = new ArrayList<>();
-        names.list(DIRECTORY, NameRange.after("0009").expecting(shown), entry -> {
+        namespace.list(DIRECTORY, NameRange.after("0009").expecting(shown), entry -> {
             seen.add(entry.getName());
             return seen.size() < shown;
         });

@@ -35,16 +35,16 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     abstract DatabaseServer server();
 
     /** Returns settings for a fresh, empty database or key prefix. */
-    abstract DatabaseChoice emptyPlace() throws Exception;
+    abstract DatabaseChoice emptyDatabase() throws Exception;
 
     /** Returns whether the database removes expired entries itself. If not, the filer does. */
-    boolean removesWhatIsOver() {
+    boolean removesExpiredEntries() {
         return true;
     }
 
     @BeforeEach
     void open() throws Exception {
-        choice = emptyPlace();
+        choice = emptyDatabase();
         store = Databases.open(choice);
     }
 
@@ -56,12 +56,12 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     /** Runs the row-level contract against the database itself. */
     @Nested
     class Rows extends FilerStoreContract {
-        private DatabaseChoice place;
+        private DatabaseChoice database;
 
         @Override
         protected FilerStore open() throws Exception {
-            if (place == null) place = emptyPlace();
-            return place.open();
+            if (database == null) database = emptyDatabase();
+            return database.open();
         }
     }
 
@@ -76,34 +76,34 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     }
 
     @Test
-    void findsEverythingWhenTheFilerStartsAgain() throws IOException {
-        change();
+    void dataSurvivesFilerRestart() throws IOException {
+        writeSampleData();
         store.close();
         store = Databases.open(choice);
-        findEverything();
+        assertSampleData();
     }
 
     /** Two filers would overwrite each other's changes. */
     @Test
-    void refusesASecondFiler() throws IOException {
+    void rejectsSecondFiler() throws IOException {
         assertThatThrownBy(() -> Databases.open(choice)).isInstanceOf(IOException.class).hasMessageContaining("another filer");
         put("/a/f", 1);
         assertThat(names("/a", NameRange.ALL)).containsExactly("f");
     }
 
     @Test
-    void goesOnAfterTheServerWasKilled() throws Exception {
-        change();
+    void recoversAfterServerIsKilled() throws Exception {
+        writeSampleData();
         server().killAndStart();
         Await.until("the store responds again", Duration.ofSeconds(60), () -> {
             put("/a/again", 1);
             return true;
         });
-        findEverything();
+        assertSampleData();
         assertThat(names("/a", NameRange.ALL)).containsExactly("again", "b");
     }
 
-    private void change() throws IOException {
+    private void writeSampleData() throws IOException {
         put("/a", 7);
         put("/a/b", 7);
         store.apply(List.of(
@@ -113,7 +113,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         store.sync();
     }
 
-    private void findEverything() throws IOException {
+    private void assertSampleData() throws IOException {
         assertThat(store.find(path("/a/b/f"))).contains(entry("f", 1));
         assertThat(store.value(ByteString.copyFromUtf8("key"))).contains(ByteString.copyFromUtf8("v"));
         assertThat(store.lastNumber(Journal.EVENTS)).isEqualTo(3);
@@ -121,7 +121,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
 
     /** The server stays down until the test restarts it, so this is the last test to use this database. */
     @Test
-    void namesAServerThatIsAway() throws Exception {
+    void errorsIdentifyUnreachableServer() throws Exception {
         put("/a/f", 1);
         server().kill();
         try {
@@ -142,7 +142,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     /** Detecting this takes 30 seconds, so the test runs only from files/namespace/real-databases. */
     @Test
     @EnabledIfSystemProperty(named = "kelp.cassandra", matches = ".+")
-    void namesAServerThatDoesNotAnswer() throws Exception {
+    void errorsIdentifyUnresponsiveServer() throws Exception {
         put("/a/f", 1);
         server().pause(true);
         try {
@@ -161,11 +161,11 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     }
 
     @Test
-    void dropsWhatIsOver() throws Exception {
+    void dropsExpiredEntries() throws Exception {
         long now = InstantSource.system().instant().getEpochSecond();
         Entry second = entry("second", 1).toBuilder().setAttributes(FuseAttributes.newBuilder().setCrtime(now).setTtlSec(1)).build();
         store.apply(List.of(new StoreChange.Put(path("/t/second"), second), new StoreChange.Put(path("/t/stays"), entry("stays", 1))));
-        if (!removesWhatIsOver()) {
+        if (!removesExpiredEntries()) {
             assertThat(names("/t", NameRange.ALL)).containsExactly("second", "stays");
             return;
         }

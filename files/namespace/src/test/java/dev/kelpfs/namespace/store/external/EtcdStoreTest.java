@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class EtcdStoreTest extends DatabaseStoreContract {
     private static TestDirectory directory;
     private static EtcdServer server;
-    private static int places;
+    private static int prefixes;
     private String prefix = "";
 
     @BeforeAll
@@ -42,8 +42,8 @@ class EtcdStoreTest extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyPlace() {
-        prefix = "p" + ++places + ".";
+    DatabaseChoice emptyDatabase() {
+        prefix = "p" + ++prefixes + ".";
         return choice(prefix);
     }
 
@@ -52,13 +52,13 @@ class EtcdStoreTest extends DatabaseStoreContract {
     }
 
     @Override
-    boolean removesWhatIsOver() {
+    boolean removesExpiredEntries() {
         return false;
     }
 
     /** Checks the key layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
-    void hasTheLayoutOfTheReference() throws IOException {
+    void layoutMatchesSeaweed() throws IOException {
         put("/a/f", 1);
         // Bypass the key prefix to see the raw keys.
         try (FilerStore raw = choice("p").open()) {
@@ -70,7 +70,7 @@ class EtcdStoreTest extends DatabaseStoreContract {
 
     /** The old filer is fenced: its transactions have no effect, including those already in flight. */
     @Test
-    void stopsWritingWhenAnotherFilerTookItsPlace() throws IOException {
+    void stopsWritingWhenFenced() throws IOException {
         put("/a/f", 1);
         byte[] writer = (prefix.substring(1) + "kelp.writer").getBytes(UTF_8);
         try (FilerStore another = choice(prefix).open(); FilerStore raw = choice("p").open()) {

@@ -26,12 +26,12 @@ class GroupedReadsTest {
     }
 
     @Test
-    void readsTogetherWhatArrivesDuringARequest() throws Exception {
-        Semaphore answers = new Semaphore(0);
+    void batchesReadsThatArriveDuringRequest() throws Exception {
+        Semaphore responsePermits = new Semaphore(0);
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         GroupedReads<String> reads = new GroupedReads<>(1, 4, keys -> {
             sizes.add(keys.size());
-            answers.acquireUninterruptibly();
+            responsePermits.acquireUninterruptibly();
             return values(keys);
         });
         List<Thread> threads = new ArrayList<>();
@@ -40,9 +40,9 @@ class GroupedReadsTest {
             String key = "key" + i;
             threads.add(Thread.ofPlatform().start(() -> found.add(read(reads, key))));
             Thread started = threads.getLast();
-            Await.until("the reader is waiting", Await.LONGEST, () -> started.getState() == Thread.State.WAITING);
+            Await.until("the reader is waiting", Await.MAX_TIMEOUT, () -> started.getState() == Thread.State.WAITING);
         }
-        answers.release(threads.size());
+        responsePermits.release(threads.size());
         for (Thread thread : threads) thread.join();
 
         assertThat(sizes).containsExactly(1, 4, 2);
@@ -58,7 +58,7 @@ class GroupedReadsTest {
     }
 
     @Test
-    void tellsAllOfAFailureAndGoesOn() throws Exception {
+    void propagatesFailureAndRecovers() throws Exception {
         GroupedReads<String> reads = new GroupedReads<>(1, 4, keys -> {
             if (keys.contains("failing")) throw new IOException("database unavailable");
             return values(keys);
@@ -69,13 +69,13 @@ class GroupedReadsTest {
     }
 
     @Test
-    void givesEachOfManyThreadsItsOwnValue() throws Exception {
-        AtomicInteger underWay = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+    void concurrentReadersGetCorrectValues() throws Exception {
+        AtomicInteger inFlight = new AtomicInteger();
+        AtomicInteger maxInFlight = new AtomicInteger();
         GroupedReads<String> reads = new GroupedReads<>(3, 8, keys -> {
-            most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
+            maxInFlight.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
             Thread.yield();
-            underWay.decrementAndGet();
+            inFlight.decrementAndGet();
             return values(keys);
         });
         List<Future<?>> all = new ArrayList<>();
@@ -88,6 +88,6 @@ class GroupedReadsTest {
             }
         }
         for (Future<?> each : all) each.get();
-        assertThat(most.get()).isBetween(1, 3);
+        assertThat(maxInFlight.get()).isBetween(1, 3);
     }
 }

@@ -45,19 +45,19 @@ class MariaDbStoreTest extends SqlStoreContract {
     }
 
     @Test
-    void speaksTlsWithTheServerThatTheAuthorityKnows() throws Exception {
-        StoreSettings place = server.emptyDatabase();
-        try (FilerStore store = encrypted(place, directory.resolve("authority.crt")).open()) {
+    void verifiesServerCertificateAgainstCa() throws Exception {
+        StoreSettings settings = server.emptyDatabase();
+        try (FilerStore store = encrypted(settings, directory.resolve("authority.crt")).open()) {
             store.write(List.of(new RowChange.Put("/a", "f", new byte[] {1}, 0)));
             assertThat(store.find("/a", "f")).isPresent();
         }
-        assertThatThrownBy(encrypted(place, directory.resolve("other.crt"))::open)
+        assertThatThrownBy(encrypted(settings, directory.resolve("other.crt"))::open)
                 .isInstanceOf(IOException.class).hasMessageContaining("certificate");
     }
 
-    private static DatabaseChoice encrypted(StoreSettings place, Path authority) {
+    private static DatabaseChoice encrypted(StoreSettings settings, Path authority) {
         return Databases.choice("mysql2", Map.of(
-                "hostname", "localhost", "port", place.text("port", ""), "username", place.text("username", ""),
-                "database", place.text("database", ""), "enable_tls", "true", "ca_crt", authority.toString()));
+                "hostname", "localhost", "port", settings.text("port", ""), "username", settings.text("username", ""),
+                "database", settings.text("database", ""), "enable_tls", "true", "ca_crt", authority.toString()));
     }
 }

@@ -101,7 +101,7 @@ public final class MemoryRows {
             lastWrite = writes + more + 1;
         }
 
-        public void mend() {
+        public void repair() {
             lastWrite = Long.MAX_VALUE;
         }
 
@@ -113,10 +113,10 @@ public final class MemoryRows {
         }
 
         @Override
-        public List<Row> list(String directory, String from, boolean inclusive, int most) {
-            pages.add(most);
+        public List<Row> list(String directory, String from, boolean inclusive, int limit) {
+            pages.add(limit);
             synchronized (MemoryRows.this) {
-                return names(directory).tailMap(from, inclusive).entrySet().stream().limit(most)
+                return names(directory).tailMap(from, inclusive).entrySet().stream().limit(limit)
                         .map(row -> new Row(row.getKey(), row.getValue())).toList();
             }
         }
@@ -176,7 +176,7 @@ public final class MemoryRows {
         }
 
         @Override
-        public int mostTogether() {
+        public int maxAtomicChanges() {
             return maxAtomicChanges;
         }
 

@@ -39,7 +39,7 @@ class MemoryRowsTest extends EntryStoreContract {
 
     /** The database is temporarily unavailable in the middle of a change. */
     @Test
-    void completesAChangeWhenTheDatabaseIsBack() throws IOException {
+    void completesChangeAfterOutage() throws IOException {
         put("/a/f", 1);
         connection.breakAfter(2);
         List<StoreChange> changes = List.of(
@@ -49,7 +49,7 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(names("/a", NameRange.ALL)).as("the whole change is visible").containsExactly("g", "h");
         assertThat(events()).as("its events are not visible yet").isEmpty();
 
-        connection.mend();
+        connection.repair();
         put("/a/i", 1);
         assertThat(names("/a", NameRange.ALL)).containsExactly("g", "h", "i");
         assertThat(events()).containsExactly(5L);
@@ -64,7 +64,7 @@ class MemoryRowsTest extends EntryStoreContract {
      * A recorded change is replayed before anything else, so a change that the database rejects must never be recorded.
      */
     @Test
-    void refusesAChangeThatTheDatabaseCannotHold() throws IOException {
+    void rejectsChangeWithOversizedRow() throws IOException {
         put("/a/f", 1);
         put("/a/g", 1);
         rows.limitValues(600_000);
@@ -91,7 +91,7 @@ class MemoryRowsTest extends EntryStoreContract {
      * the earlier one.
      */
     @Test
-    void showsNoEventThatIsStillOnItsWay() throws IOException {
+    void hidesUncommittedEvents() throws IOException {
         rows.limitValues(600_000);
         Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[700_000])).build();
         StoreChange first = new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e"));
@@ -105,33 +105,33 @@ class MemoryRowsTest extends EntryStoreContract {
 
     /** Whichever write the process crashes at, a change with a large row is applied completely or not at all. */
     @Test
-    void makesALargeRowTogetherWithTheOthersOfItsChange() throws IOException {
+    void changeWithLargeRowIsAtomic() throws IOException {
         // Both are large enough that the change record spans several parts.
         Entry old = entry("f", 1).toBuilder().setContent(ByteString.copyFrom(new byte[600_000])).build();
         Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[700_000])).build();
-        boolean isMade = false;
-        for (int writes = 0; !isMade; writes++) {
-            MemoryRows place = new MemoryRows(1);
-            MemoryRows.Connection dying = place.connect(Long.MAX_VALUE);
+        boolean isApplied = false;
+        for (int writes = 0; !isApplied; writes++) {
+            MemoryRows database = new MemoryRows(1);
+            MemoryRows.Connection dying = database.connect(Long.MAX_VALUE);
             EntryStore before = MemoryRows.open(dying);
             before.apply(List.of(new StoreChange.Put(path("/a/f"), old), new StoreChange.Put(path("/a/g"), entry("g", 1))));
             dying.breakAfter(writes);
             try {
                 before.apply(List.of(new StoreChange.Put(path("/a/f"), large), new StoreChange.Delete(path("/a/g"))));
-                isMade = true;
+                isApplied = true;
             } catch (IOException died) {
                 assertThat(died).hasMessageContaining("unavailable");
             }
-            EntryStore after = place.open();
-            boolean isThere = after.find(path("/a/f")).equals(Optional.of(large));
-            assertThat(after.find(path("/a/f"))).contains(isThere ? large : old);
-            assertThat(after.find(path("/a/g")).isEmpty()).as("the rest of the change, after %d writes", writes).isEqualTo(isThere);
-            assertThat(isThere || !isMade).isTrue();
+            EntryStore after = database.open();
+            boolean isVisible = after.find(path("/a/f")).equals(Optional.of(large));
+            assertThat(after.find(path("/a/f"))).contains(isVisible ? large : old);
+            assertThat(after.find(path("/a/g")).isEmpty()).as("the rest of the change, after %d writes", writes).isEqualTo(isVisible);
+            assertThat(isVisible || !isApplied).isTrue();
         }
     }
 
     @Test
-    void leavesNoRecordBehindAfterAnOrderlyEnd() throws IOException {
+    void cleanShutdownLeavesNoChangeRecord() throws IOException {
         put("/a/f", 1);
         store.close();
         // Another process changes the same database in the meantime.
@@ -144,7 +144,7 @@ class MemoryRowsTest extends EntryStoreContract {
 
     /** A SeaweedFS filer took over after a crash, so the record of the last change is stale. */
     @Test
-    void doesNotRepeatAChangeAfterAnotherFilerWrote() throws IOException {
+    void doesNotReplayChangeAfterAnotherFilerWrote() throws IOException {
         put("/a/f", 1);
         connection.write(List.of(
                 row("/topics/.system/log", "9999-12-31"), row("/topics/.system/log/9999-12-31", "23-59.0000abcd"),
@@ -158,7 +158,7 @@ class MemoryRowsTest extends EntryStoreContract {
 
     /** Readers see all contents at the new path at all times, even after a crash midway. */
     @Test
-    void movesALargeDirectoryInTheBackground() throws Exception {
+    void movesLargeDirectoryInBackground() throws Exception {
         List<StoreChange> puts = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));
         List<String> names = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
@@ -173,13 +173,13 @@ class MemoryRowsTest extends EntryStoreContract {
         store.apply(List.of(new StoreChange.Move(path("/a"), path("/b"))));
         Await.until("the connection breaks", Duration.ofSeconds(60), connection::isBroken);
         assertThat(connection.writes()).isGreaterThan(before);
-        requireContents(names);
+        assertContents(names);
 
         // The next process resumes the move.
         store = rows.open();
-        requireContents(names);
+        assertContents(names);
         store.settle(path("/b"));
-        requireContents(names);
+        assertContents(names);
         FilerStore raw = rows.connect(Long.MAX_VALUE);
         assertThat(raw.list("/a", "", false, 10)).isEmpty();
         assertThat(raw.list("/b/d29", "", false, 1000)).hasSize(100);
@@ -193,7 +193,7 @@ class MemoryRowsTest extends EntryStoreContract {
      * with the old name.
      */
     @Test
-    void movesNothingBeforeTheNoteOfTheMoveIsWritten() throws IOException {
+    void writesMoveRecordBeforeMovingEntries() throws IOException {
         List<StoreChange> puts = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));
         for (int i = 0; i < 1100; i++) puts.add(new StoreChange.Put(path("/a/f" + i), entry("f" + i, i)));
         store.apply(puts);
@@ -209,7 +209,7 @@ class MemoryRowsTest extends EntryStoreContract {
         assertThat(names("/a", NameRange.ALL)).containsExactly("new");
     }
 
-    private void requireContents(List<String> directories) throws IOException {
+    private void assertContents(List<String> directories) throws IOException {
         assertThat(names("/a", NameRange.ALL)).isEmpty();
         assertThat(store.find(path("/a/d05/f7"))).isEmpty();
         assertThat(names("/b", NameRange.ALL)).isEqualTo(directories);

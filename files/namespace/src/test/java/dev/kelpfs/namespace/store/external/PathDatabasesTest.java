@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the contract against two databases, where the second holds everything under {@code /a}. */
 class PathDatabasesTest extends EntryStoreContract {
-    private static final int TOGETHER = 1000;
+    private static final int MAX_ATOMIC_CHANGES = 1000;
 
-    private final MemoryRows main = new MemoryRows(TOGETHER);
+    private final MemoryRows main = new MemoryRows(MAX_ATOMIC_CHANGES);
     private final MemoryRows other = new MemoryRows(1);
     private final MemoryRows.Connection connection = other.connect(Long.MAX_VALUE);
     private EntryStore store;
@@ -32,8 +32,8 @@ class PathDatabasesTest extends EntryStoreContract {
 
     private EntryStore open(MemoryRows.Connection below) throws IOException {
         // Freeze time, because a database that is slow to fail is skipped for a few seconds.
-        Ticker still = () -> 0;
-        return new ExternalStore(new PathDatabases(main.connect(Long.MAX_VALUE), Map.of("/a", below)), InstantSource.system(), still);
+        Ticker frozen = () -> 0;
+        return new ExternalStore(new PathDatabases(main.connect(Long.MAX_VALUE), Map.of("/a", below)), InstantSource.system(), frozen);
     }
 
     @Override
@@ -42,7 +42,7 @@ class PathDatabasesTest extends EntryStoreContract {
     }
 
     @Test
-    void aDatabaseThatIsAwayFailsOnlyTheChangesBelowItsDirectory() throws IOException {
+    void outageFailsOnlyChangesUnderItsPath() throws IOException {
         connection.breakAfter(0);
         assertThatThrownBy(() -> put("/a/f", 1)).isInstanceOf(IOException.class).hasMessageContaining("unavailable");
         put("/b", 7);
@@ -51,23 +51,23 @@ class PathDatabasesTest extends EntryStoreContract {
 
     /** Whichever row the database fails at, other changes proceed, and this one is applied completely or not at all. */
     @Test
-    void aDatabaseThatGoesAwayInTheMiddleHoldsUpNobodyElse() throws IOException {
+    void outageMidChangeDoesNotBlockOthers() throws IOException {
         for (String directory : List.of("/a", "/d", "/a/d")) put(directory, 7);
         for (String file : List.of("/a/d/f", "/a/d/g")) put(file, 1);
         assertThat(connection.list("/", "", false, 10)).extracting(Row::name).as("paths are relative to the directory").containsExactly("d");
         int rows = 0;
-        for (; !isMovedBefore(rows); rows++) {
+        for (; !tryMove(rows); rows++) {
             put("/b" + rows, 7);
-            requireContents(List.of("f", "g"), List.of());
-            connection.mend();
+            assertContents(List.of("f", "g"), List.of());
+            connection.repair();
             // Alternate between continuing with this filer and with a restarted one.
             if (rows % 2 == 0) store = open(connection);
             put("/a/c", rows + 1);
             assertThat(connection.list("/d", "", false, 10)).extracting(Row::name).containsExactly("f", "g");
-            requireContents(List.of("f", "g"), List.of());
+            assertContents(List.of("f", "g"), List.of());
         }
         assertThat(rows).isGreaterThanOrEqualTo(3);
-        requireContents(List.of(), List.of("f", "g"));
+        assertContents(List.of(), List.of("f", "g"));
         assertThat(connection.list("/d", "", false, 10)).isEmpty();
     }
 
@@ -76,24 +76,24 @@ class PathDatabasesTest extends EntryStoreContract {
      *
      * @param rows the number of rows after which the second database becomes unavailable
      */
-    private boolean isMovedBefore(int rows) {
+    private boolean tryMove(int rows) {
         connection.breakAfter(rows);
         try {
             store.apply(List.of(new StoreChange.Move(path("/a/d"), path("/d/e"))));
             return true;
-        } catch (IOException away) {
-            assertThat(away).hasMessageContaining("unavailable");
+        } catch (IOException outage) {
+            assertThat(outage).hasMessageContaining("unavailable");
             return false;
         }
     }
 
-    private void requireContents(List<String> old, List<String> moved) throws IOException {
+    private void assertContents(List<String> old, List<String> moved) throws IOException {
         assertThat(names("/a/d", NameRange.ALL)).isEqualTo(old);
         assertThat(names("/d/e", NameRange.ALL)).isEqualTo(moved);
     }
 
     @Test
-    void whatADatabaseRefusesFailsAlone() throws IOException {
+    void rejectedChangeDoesNotAffectOthers() throws IOException {
         put("/a/f", 1);
         other.limitValues(2);
         assertThatThrownBy(() -> put("/a/f", 2)).isInstanceOf(IOException.class).hasMessageContaining("row too large");

@@ -26,8 +26,8 @@ class RedisClusterTest extends FilerStoreContract {
     private static final int SLOTS = 16_384;
     private static final List<RedisServer> SERVERS = new ArrayList<>();
     private static TestDirectory directory;
-    private static int places;
-    private final String prefix = "p" + ++places + ":";
+    private static int prefixes;
+    private final String prefix = "p" + ++prefixes + ":";
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
@@ -66,13 +66,13 @@ class RedisClusterTest extends FilerStoreContract {
     @Override
     protected FilerStore open() throws IOException {
         FilerStore store = Databases.choice("redis_cluster2", Map.of("addresses", SERVERS.get(1).address(), "keyPrefix", prefix)).open();
-        assertThat(store.mostTogether()).as("the keys of one change span several servers").isEqualTo(1);
+        assertThat(store.maxAtomicChanges()).as("the keys of one change span several servers").isEqualTo(1);
         return store;
     }
 
     /** The restart breaks the store's pooled connections. */
     @Test
-    void worksOnAfterOneServerWasKilledAndStarted() throws Exception {
+    void recoversAfterNodeRestart() throws Exception {
         List<RowChange> files = new ArrayList<>();
         for (int i = 0; i < 100; i++) files.add(new RowChange.Put("/restart", "f" + i, new byte[] {1}, 0));
         try (FilerStore store = open()) {

@@ -23,7 +23,7 @@ import redis.clients.jedis.Jedis;
 class RedisSentinelTest {
     /** The primary dies, the sentinel promotes its replica, and the filer fails over automatically. */
     @Test
-    void followsTheServerInCharge(TestDirectory directory) throws Exception {
+    void followsFailover(TestDirectory directory) throws Exception {
         try (RedisServer first = RedisServer.start(Files.createDirectory(directory.resolve("first")))) {
             HostAndPort address = HostAndPort.from(first.address());
             Path configuration = directory.resolve("sentinel.conf");

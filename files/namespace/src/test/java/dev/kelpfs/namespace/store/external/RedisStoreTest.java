@@ -28,7 +28,7 @@ import redis.clients.jedis.Jedis;
 class RedisStoreTest extends DatabaseStoreContract {
     private static TestDirectory directory;
     private static RedisServer server;
-    private static int places;
+    private static int prefixes;
     private String prefix = "";
 
     @BeforeAll
@@ -49,15 +49,15 @@ class RedisStoreTest extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyPlace() {
-        prefix = "p" + ++places + ":";
+    DatabaseChoice emptyDatabase() {
+        prefix = "p" + ++prefixes + ":";
         return Databases.choice("redis2", Map.of("address", server.address(), "keyPrefix", prefix));
     }
 
     /** Tests the older layout, which does not order names. */
     @Nested
     class PlainSets extends FilerStoreContract {
-        private final String place = "old" + ++places + ":";
+        private final String place = "old" + ++prefixes + ":";
 
         @Override
         protected FilerStore open() throws Exception {
@@ -67,7 +67,7 @@ class RedisStoreTest extends DatabaseStoreContract {
 
     /** Checks the key layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
-    void hasTheLayoutOfTheReference() throws IOException {
+    void layoutMatchesSeaweed() throws IOException {
         put("/a", 7);
         put("/a/f", 1);
         try (Jedis redis = redis()) {
@@ -80,7 +80,7 @@ class RedisStoreTest extends DatabaseStoreContract {
 
     /** A sorted set of all names would not fit in one server's memory. */
     @Test
-    void keepsSuperLargeDirectoriesWithoutAList() throws IOException {
+    void storesSuperLargeDirectoriesWithoutListing() throws IOException {
         DatabaseChoice place = Databases.choice("redis2", Map.of(
                 "address", server.address(), "keyPrefix", "large" + prefix, "superLargeDirectories", "/a/users"));
         try (ExternalStore large = Databases.open(place); Jedis redis = redis()) {
@@ -92,12 +92,12 @@ class RedisStoreTest extends DatabaseStoreContract {
             assertThat(redis.zrange("large" + prefix + "/a/users/u1\0", 0, -1)).containsExactly("f");
             assertThatThrownBy(() -> large.list(path("/a/users"), NameRange.ALL, entry -> true))
                     .as("an empty listing would be wrong").isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
-            assertThatThrownBy(() -> large.requireLists(path("/a"))).as("a recursive delete would be only partial")
+            assertThatThrownBy(() -> large.requireListableTree(path("/a"))).as("a recursive delete would be only partial")
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
-            large.requireLists(path("/a/users/u1"));
+            large.requireListableTree(path("/a/users/u1"));
             assertThatThrownBy(() -> large.apply(List.of(new StoreChange.Move(path("/a/users"), path("/a/people")))))
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
-            assertThatThrownBy(() -> large.requireLists(path("/a"))).as("a recursive delete would be only partial")
+            assertThatThrownBy(() -> large.requireListableTree(path("/a"))).as("a recursive delete would be only partial")
                     .isInstanceOf(IOException.class).hasMessageContaining("superLargeDirectories");
             // Add enough entries that they would be moved in the background.
             List<StoreChange> many = new ArrayList<>(List.of(new StoreChange.Put(path("/a"), entry("a", 7))));
@@ -112,7 +112,7 @@ class RedisStoreTest extends DatabaseStoreContract {
 
     /** The server discards the fenced filer's transactions, including those already in flight. */
     @Test
-    void stopsWritingWhenAnotherFilerTookItsPlace() throws IOException {
+    void stopsWritingWhenFenced() throws IOException {
         put("/a/f", 1);
         try (Jedis redis = redis()) {
             redis.set(prefix + "kelp.filer", "another");
@@ -127,7 +127,7 @@ class RedisStoreTest extends DatabaseStoreContract {
     }
 
     @Test
-    void aFullServerCanBeEmptied() throws IOException {
+    void deletesSucceedOnFullServer() throws IOException {
         put("/a/f", 1);
         try (Jedis redis = redis()) {
             redis.configSet("maxmemory", "1");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Tests the database keys that SeaweedFS's {@code weed scaffold} generates. */
 class SqlSettingsTest {
     @Test
-    void anAddressInOneLineIsUnderstood() {
+    void parsesDsn() {
         Map<String, String> keys = Map.of(
                 "dsn", "root:p@ss:word@tcp(127.0.0.1:1)/names?collation=utf8mb4_bin", "hostname", "unused",
                 "upsertQuery", "INSERT INTO `%s` (`dirhash`,`name`,`directory`,`meta`) VALUES (?,?,?,?)");

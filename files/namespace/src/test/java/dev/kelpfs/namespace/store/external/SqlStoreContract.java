@@ -31,24 +31,24 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyPlace() throws SQLException {
+    DatabaseChoice emptyDatabase() throws SQLException {
         return Databases.choice(sql().emptyDatabase());
     }
 
     @Override
-    boolean removesWhatIsOver() {
+    boolean removesExpiredEntries() {
         return false;
     }
 
     /** Tests the older layout, which has a single table. */
     @Nested
     class OneTable extends FilerStoreContract {
-        private DatabaseChoice place;
+        private DatabaseChoice database;
 
         @Override
         protected FilerStore open() throws Exception {
-            if (place == null) place = older(sql().emptyDatabase());
-            return place.open();
+            if (database == null) database = older(sql().emptyDatabase());
+            return database.open();
         }
 
         private static DatabaseChoice older(StoreSettings settings) {
@@ -60,7 +60,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
 
     /** Checks the table layout. Source: docs/protocol/filer.md, Stored entries. */
     @Test
-    void hasTheLayoutOfTheReference() throws Exception {
+    void layoutMatchesSeaweed() throws Exception {
         put("/a/f", 1);
         put("/buckets", 7);
         put("/buckets/photos", 7);

@@ -36,7 +36,7 @@ class SqliteStoreTest extends EntryStoreContract {
     }
 
     @Test
-    void onlyTheUserOfTheFilerReadsTheNames() throws IOException {
+    void databaseFilesAreOwnerOnly() throws IOException {
         try (Stream<Path> files = Files.list(directory.path())) {
             for (Path file : files.toList()) {
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).as("%s", file).isEqualTo("rw-------");

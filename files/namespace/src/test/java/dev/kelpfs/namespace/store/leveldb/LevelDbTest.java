@@ -37,7 +37,7 @@ class LevelDbTest {
     }
 
     @Test
-    void theLatestChangeOfEachKeyCounts() throws IOException {
+    void latestChangeOfEachKeyWins() throws IOException {
         Map<String, String> expected = new TreeMap<>();
         for (int key = 0; key < KEYS; key++) {
             int round = key % 2 == 0 ? LAST_ROUND : LAST_ROUND - 1;
@@ -48,7 +48,7 @@ class LevelDbTest {
 
     /** Simulates a filer that was killed during a write. */
     @Test
-    void aLogMayEndInTheMiddleOfAChange() throws IOException {
+    void toleratesTruncatedLog() throws IOException {
         Path log = directory.resolve("000033.log");
         byte[] whole = Files.readAllBytes(log);
         Map<String, String> all = read();
@@ -57,7 +57,7 @@ class LevelDbTest {
     }
 
     @Test
-    void namesADamagedFile() throws IOException {
+    void errorIdentifiesCorruptFile() throws IOException {
         Path table = directory.resolve("000029.ldb");
         byte[] bytes = Files.readAllBytes(table);
         bytes[100] ^= 1;

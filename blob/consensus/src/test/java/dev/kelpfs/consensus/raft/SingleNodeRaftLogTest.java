@@ -1,0 +1,7 @@
+package dev.kelpfs.consensus.raft;
+
+class SingleNodeRaftLogTest extends RaftLogContract {
+    SingleNodeRaftLogTest() {
+        super(1);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kelpfs.volume.ec;
+
+import dev.kelpfs.core.NeedleKey;
+import dev.kelpfs.storage.ec.EcVolume;
+import dev.kelpfs.storage.ec.ShardSource;
+import dev.kelpfs.storage.ec.StripedRecords;
+import dev.kelpfs.storage.index.IndexEntry;
+import dev.kelpfs.storage.volume.DeviceWatch;
+import dev.kelpfs.storage.volume.FoundNeedle;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads and deletes files in one erasure-coded volume. Thread-safe. */
+public final class ErasureCodedVolume {
+    private final EcVolume volume;
+    private final ShardReads reads;
+    private final EcDeletions deletions;
+    private final JournalSync journals;
+    private final ShardHealing healing;
+
+    ErasureCodedVolume(EcVolume volume, ShardReads reads, EcDeletions deletions, JournalSync journals, ShardHealing healing) {
+        this.volume = volume;
+        this.reads = reads;
+        this.deletions = deletions;
+        this.journals = journals;
+        this.healing = healing;
+    }
+
+    /**
+     * Deletes a file; may block. Does nothing if it does not exist.
+     *
+     * @throws IOException if too few servers recorded the deletion
+     */
+    public void delete(NeedleKey key) throws IOException {
+        deletions.delete(volume, key.bits());
+    }
+
+    /**
+     * Handles the deletion of a file that was not found. If it is already deleted locally, the deletion is resent to
+     * the other servers, since the first attempt may have reached none of them. May block.
+     *
+     * @throws IOException if too few servers recorded the deletion
+     */
+    public void resendDeletion(NeedleKey key) throws IOException {
+        if (volume.isDeleted(key.bits())) delete(key);
+    }
+
+    /** Returns the local shards and index. */
+    public EcVolume local() {
+        return volume;
+    }
+
+    /**
+     * Looks up a file without blocking; reading its record may still block.
+     *
+     * @return {@link Lookup.WouldBlock} if the lookup would block
+     */
+    public Lookup findNow(NeedleKey key) throws IOException {
+        if (!journals.isDone(volume.id())) return new Lookup.WouldBlock();
+        long entry = volume.findNow(key.bits());
+        return entry == EcVolume.WOULD_BLOCK ? new Lookup.WouldBlock() : lookup(key, entry, reads.source(volume, key.bits()));
+    }
+
+    /** Looks up a file; may block. Returns empty if it does not exist or was deleted. */
+    public Optional<FoundNeedle> find(NeedleKey key) throws IOException {
+        if (!journals.isDone(volume.id())) journals.await(volume);
+        return found(lookup(key, volume.find(key.bits()), reads.source(volume, key.bits())));
+    }
+
+    /**
+     * Like {@link #find}, but for a file with a corrupt record: reconstructs it from the other shards and schedules a
+     * repair of the corrupt shard.
+     */
+    public Optional<FoundNeedle> findReconstructed(NeedleKey key) throws IOException {
+        long entry = volume.find(key.bits());
+        if (IndexEntry.isLive(entry)) {
+            healing.suspect(volume, IndexEntry.offset(entry), volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry)));
+        }
+        return found(lookup(key, entry, reads.reconstructed(volume, key.bits(), 0)));
+    }
+
+    private static Optional<FoundNeedle> found(Lookup lookup) {
+        return lookup instanceof Lookup.Found(var needle) ? Optional.of(needle) : Optional.empty();
+    }
+
+    private Lookup lookup(NeedleKey key, long entry, ShardSource source) {
+        if (!IndexEntry.isLive(entry)) return new Lookup.Missing();
+        return new Lookup.Found(new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, source), key.bits(), entry));
+    }
+
+    /** The result of {@link #findNow}. */
+    public sealed interface Lookup {
+        record Found(FoundNeedle needle) implements Lookup {}
+
+        /** The file does not exist or was deleted. */
+        record Missing() implements Lookup {}
+
+        /** The lookup would block; call {@link #find} instead. */
+        record WouldBlock() implements Lookup {}
+    }
+}

@@ -1,0 +1,140 @@
+package dev.kelpfs.volume.file;
+
+import dev.kelpfs.content.InFlightLimiter;
+import dev.kelpfs.http.Exchange;
+import dev.kelpfs.http.Request;
+import dev.kelpfs.http.Response;
+import dev.kelpfs.storage.needle.CorruptRecordException;
+import dev.kelpfs.storage.needle.NeedleRecord;
+import dev.kelpfs.storage.volume.FoundNeedle;
+import dev.kelpfs.volume.ec.ErasureCodedVolume;
+import dev.kelpfs.volume.ec.DeletedElsewhereException;
+import dev.kelpfs.volume.file.NeedleReads.ReadRequest;
+import dev.kelpfs.volume.metrics.VolumeMetrics;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles GET and HEAD for files in erasure-coded volumes. A small record within one local shard is served from the
+ * event loop if it is in the page cache. Everything else runs on a virtual thread, which can also read from other
+ * servers. Corrupt records are reconstructed from other shards. Safe to share between event loops.
+ */
+final class EcFileReads {
+    private static final Logger LOG = LoggerFactory.getLogger(EcFileReads.class);
+    private static final DiskThreadPool INLINE = new DiskThreadPool(Runnable::run);
+
+    private final FileResponses responses;
+    private final RemoteReads remoteReads;
+    private final InFlightLimiter limiter;
+    private final ByteBufAllocator buffers;
+    private final VolumeMetrics metrics;
+
+    EcFileReads(FileServices services, FileResponses responses, RemoteReads remoteReads, InFlightLimiter limiter) {
+        this.responses = responses;
+        this.remoteReads = remoteReads;
+        this.limiter = limiter;
+        this.buffers = services.environment().buffers();
+        this.metrics = services.metrics();
+    }
+
+    void read(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume) {
+        if (limiter.isLimited() || !readNow(exchange, readRequest, volume)) exchange.offload(request -> read(request, readRequest, volume));
+    }
+
+    /**
+     * Tries to serve the read without blocking.
+     *
+     * @return false, without sending a response, if it would block
+     */
+    private boolean readNow(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume) {
+        ByteBuf record = null;
+        try {
+            if (!(volume.findNow(readRequest.id().key()) instanceof ErasureCodedVolume.Lookup.Found(var needle))) return false;
+            if (needle.isEmpty() || needle.recordBytes() > NeedleReads.WHOLE_RECORD_BYTES) return false;
+            int bytes = (int) needle.recordBytes();
+            record = exchange.allocator().directBuffer(bytes, bytes);
+            ByteBuffer target = record.nioBuffer(0, bytes);
+            if (!needle.readNow(target)) return false;
+            NeedleRecord parsed = needle.parse(target);
+            ByteBuf data = record.slice(parsed.dataAt(), parsed.dataBytes());
+            Optional<Response> reply = responses.respondNow(exchange, readRequest, parsed.metadata(), data);
+            if (reply.isEmpty()) return false;
+            record = null;
+            exchange.respond(reply.get());
+            return true;
+        } catch (IOException failed) {
+            LOG.debug("retrying {}: {}", readRequest.id(), failed.getMessage());
+            return false;
+        } finally {
+            if (record != null) record.release();
+        }
+    }
+
+    private Response read(Request request, ReadRequest readRequest, ErasureCodedVolume volume) throws InterruptedException {
+        try {
+            return respond(request, readRequest, volume.find(readRequest.id().key()));
+        } catch (DeletedElsewhereException deleted) {
+            return deleted(readRequest, volume);
+        } catch (CorruptRecordException | CorruptDataException corrupt) {
+            metrics.corruptRecord();
+            LOG.error("{} {}: corrupt shard, reconstructing the file from other shards: {}", request.method(), request.rawPath(),
+                    corrupt.getMessage());
+        } catch (IOException failed) {
+            return afterFailure(request, readRequest, failed);
+        }
+        try {
+            return respond(request, readRequest, volume.findReconstructed(readRequest.id().key()));
+        } catch (IOException failed) {
+            return afterFailure(request, readRequest, failed);
+        }
+    }
+
+    /**
+     * Builds the response for a lookup result.
+     *
+     * @param found closed by this method
+     */
+    private Response respond(Request request, ReadRequest readRequest, Optional<FoundNeedle> found)
+            throws IOException, InterruptedException {
+        if (found.isEmpty()) return notFound(readRequest);
+        FoundNeedle needle = found.get();
+        if (needle.isEmpty()) return responses.empty(request, readRequest);
+        boolean limited = limiter.isLimited();
+        long bytes = needle.bodyBytes();
+        if (limited) limiter.acquire(bytes, request::isAbandoned);
+        // When a limit applies, stream the response so that its completion can be observed.
+        int wholeBytes = limited ? 0 : NeedleReads.WHOLE_RECORD_BYTES;
+        return responses.respond(request, readRequest, RecordReads.open(needle, wholeBytes, INLINE, buffers, () -> {
+            if (limited) limiter.release(bytes);
+        }));
+    }
+
+    /** Records the deletion locally too and responds with 404. */
+    private Response deleted(ReadRequest readRequest, ErasureCodedVolume volume) {
+        try {
+            volume.local().delete(readRequest.id().key().bits());
+        } catch (IOException failed) {
+            LOG.warn("failed to record the deletion of {} locally: {}", readRequest.id(), failed.getMessage());
+        }
+        return notFound(readRequest);
+    }
+
+    private Response notFound(ReadRequest readRequest) {
+        metrics.fileNotFound();
+        return MissingFile.response(readRequest.id().volume());
+    }
+
+    /** Falls back to another server, which may already have the regular volume if a decode has unmounted the shards. */
+    private Response afterFailure(Request request, ReadRequest readRequest, IOException failure) throws InterruptedException {
+        metrics.readFailed();
+        LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
+        Optional<Response> remote = remoteReads.readFromIntactReplica(request, readRequest.id().volume());
+        if (remote.isPresent()) return remote.get();
+        return Response.error(500, "file is unavailable because too few shards of its volume are readable; see the server log");
+    }
+}

@@ -1,0 +1,98 @@
+package dev.kelpfs.filer;
+
+import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.client.KelpException;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.rpc.ErrorCode;
+import dev.kelpfs.wire.kelp.ForgetServerRequest;
+import dev.kelpfs.wire.kelp.MastersGrpc;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deregisters a metadata store from the masters on shutdown if none of its files has data. The masters remember every
+ * metadata store and, while it is offline, do not delete data that its files may need. A filer that is repeatedly
+ * started with an empty store would otherwise leave a growing list of stores to wait for.
+ *
+ * <p>No data can need protection afterwards: this process holds the store's lock until it is closed, which happens
+ * later, and the ports are already closed. Any process that reopens the store announces it to the masters, which
+ * register it as new. If the masters do not respond, they keep the registration.
+ */
+final class EmptyStoreDeregistration implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EmptyStoreDeregistration.class);
+    /** A store with more entries than this is assumed to be in use. */
+    private static final int MAX_ENTRIES = 1000;
+    private static final int MAX_ATTEMPTS = 5;
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(50);
+    private static final long RESPONSE_TIMEOUT_MILLIS = 500;
+
+    private final Namespace namespace;
+    private final KelpClient masters;
+    private final int store;
+    private final Ticker ticker;
+
+    /**
+     * Creates the shutdown hook.
+     *
+     * @param namespace the namespace of a store that no other process can open concurrently
+     * @param masters a client that fails fast
+     * @param store the store's signature
+     */
+    EmptyStoreDeregistration(Namespace namespace, KelpClient masters, int store, Ticker ticker) {
+        this.namespace = namespace;
+        this.masters = masters;
+        this.store = store;
+        this.ticker = ticker;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (mayHaveData()) return;
+        ForgetServerRequest request = ForgetServerRequest.newBuilder().setServer(Integer.toHexString(store)).setIsFiler(true).build();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                masters.callLeader("deregistration of an unused metadata store", leader -> MastersGrpc.newBlockingStub(leader.getChannel())
+                        .withDeadlineAfter(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).forgetServer(request));
+                return;
+            } catch (KelpException rejected) {
+                // The leader may not have noticed yet that this filer has disconnected.
+                boolean stillConnected = ErrorCode.of(rejected) == ErrorCode.STILL_CONNECTED;
+                if (!stillConnected || attempt == MAX_ATTEMPTS) {
+                    LOG.debug("failed to deregister this empty filer from the masters: {}", rejected.getMessage());
+                    return;
+                }
+            }
+            try {
+                ticker.sleep(RETRY_BACKOFF);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+
+    private boolean mayHaveData() throws IOException {
+        Deque<EntryPath> directories = new ArrayDeque<>();
+        directories.add(EntryPath.ROOT);
+        int[] entries = {0};
+        boolean[] isUsed = {false};
+        while (!directories.isEmpty() && !isUsed[0]) {
+            EntryPath directory = directories.remove();
+            namespace.list(directory, NameRange.ALL, entry -> {
+                isUsed[0] = entry.getChunksCount() > 0 || ++entries[0] > MAX_ENTRIES;
+                // A file can also have child entries.
+                directories.add(directory.child(entry.getName()));
+                return !isUsed[0];
+            });
+        }
+        return isUsed[0];
+    }
+}

@@ -1,0 +1,64 @@
+package dev.kelpfs.mount;
+
+import dev.kelpfs.mount.data.MountContext;
+import dev.kelpfs.mount.data.OpenInodes;
+import dev.kelpfs.mount.tree.Inode;
+import dev.kelpfs.mount.tree.KnownNode;
+import dev.kelpfs.wire.filer.Entry;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restores the open files and working directories of applications after a previous mount process was killed. Anything
+ * it cannot find becomes stale for them. Single-use and not thread-safe.
+ */
+final class MountRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(MountRecovery.class);
+
+    private final MountContext mount;
+    private final OpenInodes files;
+    private final Map<Long, KnownNode> waiting = new HashMap<>();
+
+    private MountRecovery(MountContext mount, OpenInodes files) {
+        this.mount = mount;
+        this.files = files;
+    }
+
+    /**
+     * Restores the nodes.
+     *
+     * @param known the nodes recorded by the previous process
+     */
+    static void run(MountContext mount, OpenInodes files, List<KnownNode> known) {
+        MountRecovery recovery = new MountRecovery(mount, files);
+        for (KnownNode node : known) recovery.waiting.put(node.id(), node);
+        for (KnownNode node : known) recovery.adopt(node.id());
+    }
+
+    /** Adopts a node, parents first. */
+    private void adopt(long id) {
+        KnownNode known = waiting.remove(id);
+        if (known == null) return;
+        adopt(known.parent());
+        Optional<Inode> node = mount.nodes().adopt(known);
+        if (node.isPresent() && !known.attributes().isDirectory() && !open(node.get())) mount.nodes().forget(id, 1);
+    }
+
+    private boolean open(Inode node) {
+        try {
+            Optional<Entry> entry = mount.remote().find(mount.nodes().path(node).orElseThrow());
+            if (entry.isEmpty() || mount.attributes().of(entry.get()).inode() != node.attributes().inode()) return false;
+            node.setAttributes(mount.attributes().of(entry.get()), mount.ticker().nanos());
+            files.adopt(node, entry.get());
+            return true;
+        } catch (IOException failed) {
+            LOG.warn("cannot restore an open file; it is now stale: {}", failed.getMessage());
+            return false;
+        }
+    }
+}

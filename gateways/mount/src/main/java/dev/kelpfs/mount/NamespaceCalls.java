@@ -1,0 +1,292 @@
+package dev.kelpfs.mount;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.mount.data.Freshness;
+import dev.kelpfs.mount.data.MountContext;
+import dev.kelpfs.mount.data.OpenInode;
+import dev.kelpfs.mount.data.OpenInodes;
+import dev.kelpfs.mount.filer.ClusterFiles.Created;
+import dev.kelpfs.mount.filer.FileModes;
+import dev.kelpfs.mount.kernel.Errno;
+import dev.kelpfs.mount.kernel.ErrnoException;
+import dev.kelpfs.mount.kernel.FileAttributes;
+import dev.kelpfs.mount.kernel.FuseRequest;
+import dev.kelpfs.mount.kernel.FuseResponse;
+import dev.kelpfs.mount.kernel.MustWaitException;
+import dev.kelpfs.mount.tree.Inode;
+import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FuseAttributes;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Handles requests that look up, create, delete and rename directory entries. Thread-safe. */
+final class NamespaceCalls {
+    private static final int PERMISSIONS = 07777;
+    private static final int SYMLINK_MODE = FileModes.SYMLINK | 0777;
+    private static final int NO_REPLACE = 1;
+    private static final int EXCHANGE = 2;
+    private static final int LINK_ID_BYTES = 16;
+    /** Maximum lookup retries for a name that keeps being replaced. */
+    private static final int MAX_LOOKUP_RETRIES = 5;
+
+    private final MountContext mount;
+    private final OpenInodes files;
+    private final DirectoryTimes times;
+    private final RandomGenerator random;
+
+    NamespaceCalls(MountContext mount, OpenInodes files, DirectoryTimes times, RandomGenerator random) {
+        this.mount = mount;
+        this.files = files;
+        this.times = times;
+        this.random = random;
+    }
+
+    /**
+     * Returns the absolute path on the filer. The caller must hold the rename lock while using it.
+     *
+     * @throws ErrnoException ENOENT if the node was deleted
+     */
+    private String path(Inode node) throws ErrnoException {
+        return mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the directory was deleted"));
+    }
+
+    private String child(Inode directory, String name) throws ErrnoException {
+        String path = path(directory);
+        return path.equals("/") ? "/" + name : path + "/" + name;
+    }
+
+    /** A path-based call that runs while renames are blocked. */
+    @FunctionalInterface
+    interface WithPaths<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T withRenamesBlocked(WithPaths<T> call) throws IOException {
+        MustWaitException.check();
+        mount.renames().readLock().lock();
+        try {
+            return call.run();
+        } finally {
+            mount.renames().readLock().unlock();
+        }
+    }
+
+    void lookup(FuseRequest request, FuseResponse response) throws IOException {
+        Inode directory = mount.nodes().get(request.node());
+        String name = request.textAt(0);
+        if (name.getBytes(UTF_8).length > 255) throw new ErrnoException(Errno.ENAMETOOLONG, name);
+        Freshness.Mark mark = mount.freshness().mark();
+        if (directory.isComplete() && mount.nodes().find(directory, name).isEmpty()) {
+            response.putNegativeEntry(mount.freshness().validNanos(mark));
+            return;
+        }
+        Optional<Entry> entry = withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
+        for (int i = 0; i < MAX_LOOKUP_RETRIES && entry.isPresent() && isReplacedSince(directory, name, entry.get(), mark); i++) {
+            mark = mount.freshness().mark();
+            entry = withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
+        }
+        if (entry.isEmpty()) response.putNegativeEntry(mount.freshness().validNanos(mark));
+        else respond(directory, name, entry.get(), mark, response);
+    }
+
+    /** Returns whether the name may now refer to a different file, whose mapping must not be overwritten. */
+    private boolean isReplacedSince(Inode directory, String name, Entry entry, Freshness.Mark mark) {
+        return mount.freshness().isNameChangedSince(directory, name, mark) && mount.nodes().find(directory, name)
+                .filter(node -> node.attributes().inode() != mount.attributes().of(entry).inode()).isPresent();
+    }
+
+    /** Responds with an entry just received from the filer. */
+    private Inode respond(Inode directory, String name, Entry entry, Freshness.Mark mark, FuseResponse response) throws IOException {
+        FileAttributes fetched = mount.attributes().of(entry);
+        Inode node = mount.nodes().lookup(directory, name, fetched);
+        FileAttributes seen = fetched.isDirectory() ? times.apply(node, fetched) : fetched;
+        Optional<OpenInode> open = files.find(node);
+        long valid = open.isPresent() ? open.get().refresh(entry, seen, mark) : mount.freshness().accept(node, seen, mark);
+        response.putEntry(node.id(), node.attributes(), mount.freshness().validNanos(mark), valid);
+        return node;
+    }
+
+    /**
+     * Builds the entry for a new file owned by the caller. It inherits the directory's group if the directory is
+     * setgid.
+     */
+    private Entry.Builder newEntry(Inode directory, FuseRequest request, int mode) {
+        long now = mount.now();
+        long seconds = Math.floorDiv(now, EpochNanos.PER_SECOND);
+        int nanos = (int) Math.floorMod(now, EpochNanos.PER_SECOND);
+        FileAttributes parent = directory.attributes();
+        boolean inherits = (parent.mode() & FileModes.SETGID) != 0;
+        int full = inherits && (mode & FileModes.TYPE) == FileModes.DIRECTORY ? mode | FileModes.SETGID : mode;
+        return Entry.newBuilder().setIsDirectory((mode & FileModes.TYPE) == FileModes.DIRECTORY)
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(FileModes.toEntry(full))
+                        .setUid(mount.attributes().users().toFiler(request.uid()))
+                        .setGid(mount.attributes().groups().toFiler(inherits ? parent.gid() : request.gid()))
+                        .setInode(random.nextLong(2, Long.MAX_VALUE))
+                        .setCrtime(seconds).setMtime(seconds).setMtimeNs(nanos).setCtime(seconds).setCtimeNs(nanos)
+                        .setAtime(seconds).setAtimeNs(nanos));
+    }
+
+    /** Creates an entry. The result indicates whether another client created it first. */
+    Created create(Inode directory, String name, FuseRequest request, int mode) throws IOException {
+        Entry entry = newEntry(directory, request, mode).build();
+        return create(directory, name, entry);
+    }
+
+    private Created create(Inode directory, String name, Entry entry) throws IOException {
+        Created created = withRenamesBlocked(() -> mount.remote().create(child(directory, name), entry));
+        if (created.isNew()) times.changed(directory, name);
+        return created;
+    }
+
+    private Inode createAndRespond(FuseRequest request, FuseResponse response, String name, Entry entry) throws IOException {
+        Inode directory = mount.nodes().get(request.node());
+        Freshness.Mark mark = mount.freshness().mark();
+        Created created = create(directory, name, entry);
+        if (!created.isNew()) throw new ErrnoException(Errno.EEXIST, name);
+        return respond(directory, name, created.entry(), mark, response);
+    }
+
+    void makeDirectory(FuseRequest request, FuseResponse response) throws IOException {
+        Inode directory = mount.nodes().get(request.node());
+        int mode = FileModes.DIRECTORY | (request.intAt(0) & PERMISSIONS);
+        Freshness.Mark mark = mount.freshness().mark();
+        Inode newEntry = createAndRespond(request, response, request.textAt(8), newEntry(directory, request, mode).build());
+        newEntry.setComplete(mount.freshness().isCurrent(mark));
+    }
+
+    void makeNode(FuseRequest request, FuseResponse response) throws IOException {
+        Entry.Builder entry = newEntry(mount.nodes().get(request.node()), request, request.intAt(0));
+        entry.getAttributesBuilder().setRdev(request.intAt(4));
+        createAndRespond(request, response, request.textAt(16), entry.build());
+    }
+
+    void makeSymlink(FuseRequest request, FuseResponse response) throws IOException {
+        String target = request.textAt(request.endOfText(0));
+        Entry.Builder entry = newEntry(mount.nodes().get(request.node()), request, SYMLINK_MODE);
+        entry.getAttributesBuilder().setSymlinkTarget(target);
+        createAndRespond(request, response, request.textAt(0), entry.build());
+    }
+
+    void readSymlink(FuseRequest request, FuseResponse response) throws IOException {
+        Inode node = mount.nodes().get(request.node());
+        Entry entry = withRenamesBlocked(() -> mount.remote().find(path(node)))
+                .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "deleted by another client"));
+        response.put(entry.getAttributes().getSymlinkTargetBytes().toByteArray());
+    }
+
+    void link(FuseRequest request, FuseResponse response) throws IOException {
+        Inode file = mount.nodes().get(request.longAt(0));
+        Inode directory = mount.nodes().get(request.node());
+        String name = request.textAt(8);
+        MustWaitException.check();
+        Optional<OpenInode> open = files.find(file);
+        if (open.isPresent()) open.get().commit(false);
+        byte[] id = new byte[LINK_ID_BYTES + 1];
+        random.nextBytes(id);
+        id[LINK_ID_BYTES] = 1;
+        long now = mount.now();
+        Freshness.Mark mark = mount.freshness().mark();
+        Entry linked = withRenamesBlocked(() -> mount.remote().link(path(file), child(directory, name), ByteString.copyFrom(id),
+                Math.floorDiv(now, EpochNanos.PER_SECOND), (int) Math.floorMod(now, EpochNanos.PER_SECOND)));
+        mount.nodes().markHardLinked(file);
+        times.changed(directory, name);
+        respond(directory, name, linked, mark, response);
+    }
+
+    void delete(FuseRequest request, boolean isDirectory) throws IOException {
+        Inode directory = mount.nodes().get(request.node());
+        String name = request.textAt(0);
+        Optional<Inode> node = mount.nodes().find(directory, name);
+        Optional<OpenInode> open = isDirectory ? Optional.empty() : node.flatMap(files::find);
+        Optional<Entry> orphan = withRenamesBlocked(() -> {
+            if (open.isPresent()) return mount.remote().deleteOpen(child(directory, name), remoteEntry -> isSameFile(remoteEntry, node));
+            mount.remote().delete(child(directory, name));
+            return Optional.empty();
+        });
+        mount.nodes().remove(directory, name);
+        if (orphan.isPresent()) files.orphaned(node.orElseThrow(), open.orElseThrow(), orphan.get());
+        node.ifPresent(this::onUnlinked);
+        times.changed(directory, name);
+    }
+
+    /**
+     * Returns whether an entry is the node's file. Another client may have replaced it, with the notification still in
+     * flight.
+     */
+    private boolean isSameFile(Entry remoteEntry, Optional<Inode> node) {
+        return node.isPresent() && mount.attributes().of(remoteEntry).inode() == node.get().attributes().inode();
+    }
+
+    private void onUnlinked(Inode node) {
+        long now = mount.now();
+        synchronized (node) {
+            FileAttributes before = node.attributes();
+            int links = before.isDirectory() ? 0 : before.links() - 1;
+            node.replaceAttributes(new FileAttributes(before.inode(), before.mode(), links, before.uid(), before.gid(), before.size(),
+                    before.blocks(), before.device(), before.accessedNs(), before.modifiedNs(), now, before.isPlain()));
+            mount.freshness().recordLocalChange(node);
+        }
+    }
+
+    /**
+     * Renames or exchanges entries.
+     *
+     * @param namesOffset the offset of the two names in the request
+     */
+    void rename(FuseRequest request, int flags, int namesOffset) throws IOException {
+        if ((flags & ~(NO_REPLACE | EXCHANGE)) != 0) throw new ErrnoException(Errno.EINVAL, "unsupported rename flags " + flags);
+        Inode from = mount.nodes().get(request.node());
+        Inode to = mount.nodes().get(request.longAt(0));
+        String name = request.textAt(namesOffset);
+        String newName = request.textAt(request.endOfText(namesOffset));
+        MustWaitException.check();
+        Optional<Replaced> replaced = Optional.empty();
+        mount.renames().writeLock().lock();
+        try {
+            if ((flags & EXCHANGE) != 0) exchange(from, name, to, newName);
+            else replaced = rename(from, name, to, newName, (flags & NO_REPLACE) == 0);
+        } finally {
+            // Release before taking a file's lock: committing a file acquires the two in the opposite order.
+            mount.renames().writeLock().unlock();
+        }
+        if (replaced.isPresent()) files.orphaned(replaced.get().node, replaced.get().file, replaced.get().entry);
+        times.changed(from, name);
+        times.changed(to, newName);
+    }
+
+    /** An open file whose last link was replaced by a rename. */
+    private record Replaced(Inode node, OpenInode file, Entry entry) {}
+
+    private Optional<Replaced> rename(Inode from, String name, Inode to, String newName, boolean replaces) throws IOException {
+        Optional<Inode> target = mount.nodes().find(to, newName);
+        Optional<OpenInode> open = target.flatMap(files::find);
+        Optional<Entry> orphan = Optional.empty();
+        if (open.isPresent() && replaces) {
+            orphan = mount.remote().renameOverOpen(child(from, name), child(to, newName), mount.now(), remoteEntry -> isSameFile(remoteEntry, target));
+        } else mount.remote().rename(child(from, name), child(to, newName), replaces);
+        mount.nodes().move(from, name, to, newName);
+        target.ifPresent(this::onUnlinked);
+        mount.nodes().find(to, newName).ifPresent(this::onRenamed);
+        return orphan.map(entry -> new Replaced(target.orElseThrow(), open.orElseThrow(), entry));
+    }
+
+    /** Expires a renamed node's attributes, because the filer has updated its timestamps. */
+    private void onRenamed(Inode node) {
+        node.expire(mount.ticker().nanos());
+        mount.freshness().recordLocalChange(node);
+    }
+
+    private void exchange(Inode from, String name, Inode to, String newName) throws IOException {
+        boolean areFiles = mount.nodes().find(from, name).filter(node -> !node.attributes().isDirectory()).isPresent()
+                && mount.nodes().find(to, newName).filter(node -> !node.attributes().isDirectory()).isPresent();
+        if (!areFiles) throw new ErrnoException(Errno.EINVAL, "only files can be exchanged");
+        mount.remote().exchange(child(from, name), child(to, newName), mount.now());
+        mount.nodes().exchange(from, name, to, newName);
+        mount.nodes().find(from, name).ifPresent(this::onRenamed);
+        mount.nodes().find(to, newName).ifPresent(this::onRenamed);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.kelpfs.mount.data;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool of read blocks shared by all files of a mount. The memory is off-heap, where the kernel can copy from it
+ * directly, and is reused, because garbage collection would cost a quarter of the read time. Thread-safe.
+ */
+final class BlockPool {
+    /** Matches the size of the chunks that mounts write, so each block takes one request. */
+    static final int BLOCK_BYTES = 2 << 20;
+    /** Maximum number of idle blocks; any more are returned to the OS. */
+    private static final int MAX_FREE = 8;
+
+    private final int maxBlocks;
+    private final Deque<Space> free = new ArrayDeque<>();
+    /** Number of blocks in use. */
+    private int used;
+
+    /** Memory that is reused for successive blocks. */
+    record Space(Arena arena, MemorySegment bytes) {}
+
+    BlockPool(int maxBlocks) {
+        this.maxBlocks = maxBlocks;
+    }
+
+    /** Allocates a block with one reference, owned by the caller, or returns null if all blocks are in use. */
+    @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call: its Space owns it.
+    synchronized @Nullable Block tryAllocate() {
+        if (used == maxBlocks) return null;
+        Space space = free.poll();
+        if (space == null) {
+            Arena arena = Arena.ofShared();
+            space = new Space(arena, arena.allocate(BLOCK_BYTES, Long.BYTES));
+        }
+        used++;
+        return new Block(this, space);
+    }
+
+    /** Returns a block's memory to the pool. Called once, when its reference count reaches zero. */
+    void recycle(Space space) {
+        synchronized (this) {
+            used--;
+            if (free.size() < MAX_FREE) {
+                free.push(space);
+                return;
+            }
+        }
+        space.arena.close();
+    }
+
+    synchronized int used() {
+        return used;
+    }
+}

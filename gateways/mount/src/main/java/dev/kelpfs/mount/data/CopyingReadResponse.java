@@ -1,0 +1,36 @@
+package dev.kelpfs.mount.data;
+
+import dev.kelpfs.mount.kernel.ReadResponse;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+
+/** Copies read results into one buffer, so that newer bytes can be overlaid on them. */
+final class CopyingReadResponse implements ReadResponse {
+    private final ByteBuffer to;
+    private int done;
+
+    /**
+     * Creates a response backed by a buffer.
+     *
+     * @param to the buffer, filled from index 0
+     */
+    CopyingReadResponse(ByteBuffer to) {
+        this.to = to;
+    }
+
+    @Override
+    public ByteBuffer reserve(int count) {
+        ByteBuffer part = to.slice(done, count);
+        done += count;
+        return part;
+    }
+
+    @Override
+    public void putInPlace(MemorySegment bytes, Runnable release) {
+        try {
+            reserve((int) bytes.byteSize()).put(bytes.asByteBuffer());
+        } finally {
+            release.run();
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package dev.kelpfs.mount.kernel;
+
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+
+/** Receives the data for a read, one part after another. Not thread-safe. */
+public interface ReadResponse {
+    /**
+     * Reserves space for the next bytes, which the caller must fill before the response is sent. The initial content is
+     * undefined.
+     */
+    ByteBuffer reserve(int count);
+
+    /**
+     * Appends bytes without copying them.
+     *
+     * @param bytes off-heap memory that must not change until it is released
+     * @param release called once after the response is sent or fails; must not block
+     */
+    void putInPlace(MemorySegment bytes, Runnable release);
+}

@@ -1,0 +1,33 @@
+package dev.kelpfs.s3.kms;
+
+import dev.kelpfs.core.Ticker;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Rewraps stored keys with the latest KMS key versions. The KMS never exposes their plaintext. Not thread-safe. */
+public final class KeyRewrapper {
+    private final UnaryOperator<WrappedKey> service;
+    /** The latest known version, by KMS key name. */
+    private final Map<String, Long> latest = new HashMap<>();
+    /** Cached results, since the objects of a bucket can share a key. */
+    private final KeyCache<WrappedKey> rewrapped;
+
+    KeyRewrapper(UnaryOperator<WrappedKey> service, Ticker ticker) {
+        this.service = service;
+        this.rewrapped = new KeyCache<>(ticker);
+    }
+
+    /** Returns the key wrapped with the latest version, or empty if it already is. */
+    public Optional<WrappedKey> rewrapped(WrappedKey key) {
+        if (key.version() >= latest.getOrDefault(key.name(), Long.MAX_VALUE)) return Optional.empty();
+        Optional<WrappedKey> known = rewrapped.find(key.ciphertext());
+        if (known.isPresent()) return known;
+        WrappedKey now = service.apply(key);
+        latest.put(key.name(), now.version());
+        if (now.version() == key.version()) return Optional.empty();
+        rewrapped.put(key.ciphertext(), now);
+        return Optional.of(now);
+    }
+}

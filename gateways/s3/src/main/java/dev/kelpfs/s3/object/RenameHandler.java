@@ -1,0 +1,90 @@
+package dev.kelpfs.s3.object;
+
+import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.http.Response;
+import dev.kelpfs.s3.operation.S3Call;
+import dev.kelpfs.s3.operation.S3Operation;
+import dev.kelpfs.s3.protocol.ObjectAddress;
+import dev.kelpfs.s3.protocol.S3Error;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Handles RenameObject, which atomically moves an object to another key in the same bucket without copying data.
+ * Thread-safe.
+ */
+public final class RenameHandler {
+    private static final String HEADER = "x-amz-rename-source";
+
+    private final ObjectTree objects;
+
+    public RenameHandler(ObjectTree objects) {
+        this.objects = objects;
+    }
+
+    public Response handle(S3Call call) throws IOException {
+        ObjectTree.requireWritable(call.key());
+        requireNoDirectory(call);
+        String source = source(call);
+        boolean isAllowed = call.permissions().allow(S3Operation.GET_OBJECT, call.bucket(), source)
+                && call.permissions().allow(S3Operation.DELETE_OBJECT, call.bucket(), source);
+        if (!isAllowed) throw S3Error.ACCESS_DENIED.failure();
+        if (source.equals(call.key())) throw S3Error.INVALID_REQUEST.failure("the source and destination keys are the same");
+        if (objects.hasVersions(call.bucket())) {
+            throw S3Error.NOT_IMPLEMENTED.failure("objects in versioned buckets cannot be renamed; copy the object instead");
+        }
+        ObjectAddress sourceAddress = call.address().with(source);
+        StoredObject found = objects.require(sourceAddress);
+        if (source.endsWith("/") || EntryMode.isDirectory(found.entry())) {
+            throw S3Error.NOT_IMPLEMENTED.failure("renaming an object whose key is also a folder is not supported yet; copy the object instead");
+        }
+        EntryPath from = objects.path(sourceAddress);
+        objects.files().change(List.of(from, objects.path(call.address())), changes -> {
+            StoredObject object = objects.find(changes, sourceAddress).orElseThrow(S3Error.NO_SUCH_KEY::failure);
+            Conditions.requireSource(call.request(), object, HEADER);
+            Conditions.requireWritable(call.request(), objects.find(changes, call.address()));
+            // The new entry takes over the data, so delete only the old entry.
+            changes.deleteKeepingData(from);
+            objects.put(changes, call.address(), object.entry().toBuilder().clearName().build());
+            return object;
+        });
+        objects.removeEmptyFolders(sourceAddress);
+        return Response.of(200);
+    }
+
+    /**
+     * Returns the source key from the header, which is a percent-encoded {@code key}, {@code /bucket/key} or
+     * {@code bucket/key}. Ambiguity is resolved in favor of an existing object; plus signs are treated as in a copy
+     * source.
+     */
+    private String source(S3Call call) throws IOException {
+        String sent = call.header(HEADER);
+        String start = call.bucket() + "/";
+        Set<String> keys = new LinkedHashSet<>();
+        for (String text : List.of(sent.replace('+', ' '), sent)) {
+            String path = CopySource.decoded(HEADER, text);
+            if (!path.startsWith("/" + start)) keys.add(ObjectAddress.key(path));
+            String inBucket = path.startsWith("/") ? path.substring(1) : path;
+            if (inBucket.startsWith(start)) keys.add(ObjectAddress.key(inBucket.substring(start.length())));
+        }
+        keys.remove("");
+        if (keys.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must specify the key to rename");
+        for (String key : keys) {
+            if (objects.find(call.address().with(key)).isPresent()) return key;
+        }
+        return keys.iterator().next();
+    }
+
+    /**
+     * Rejects a directory as the target. The client would expect the object to move into it, which this operation does
+     * not do.
+     */
+    private void requireNoDirectory(S3Call call) throws IOException {
+        boolean isDirectory = call.key().endsWith("/")
+                || objects.files().find(objects.path(call.address())).filter(EntryMode::isDirectory).isPresent();
+        if (isDirectory) throw S3Error.INVALID_REQUEST.failure("the target is a directory; specify the object's full destination key");
+    }
+}

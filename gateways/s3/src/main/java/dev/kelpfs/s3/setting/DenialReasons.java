@@ -1,0 +1,45 @@
+package dev.kelpfs.s3.setting;
+
+import dev.kelpfs.identity.Identity;
+import dev.kelpfs.identity.policy.Policy;
+import dev.kelpfs.identity.policy.Policy.Decision;
+import dev.kelpfs.identity.policy.Policy.Reason;
+import dev.kelpfs.identity.policy.PolicyRequest;
+import dev.kelpfs.s3.operation.Permissions.Reasons;
+import java.util.Optional;
+
+/** Explains in words why {@link Authorizer} denied a request. Stateless. */
+final class DenialReasons {
+    private DenialReasons() {}
+
+    /**
+     * Returns the clause that completes an "is not authorized to perform" message.
+     *
+     * @param bucketPolicy the bucket's policy; empty if it has none
+     * @param canReadPolicy whether the caller may read that policy
+     * @param isForeign whether this is cross-account access, which both the caller and the bucket must allow
+     */
+    static Reasons of(Identity caller, PolicyRequest request, Optional<Policy> bucketPolicy, boolean canReadPolicy, boolean isForeign) {
+        Optional<Reason> own = caller.explain(request).filter(reason -> reason.decision() == Decision.DENY);
+        if (own.isPresent()) {
+            String full = " with an explicit deny: " + own.get();
+            // Users may read their own policies, but a role's can belong to another account.
+            return new Reasons(full, caller.principal().isUser() ? full : " with an explicit deny in one of the session's policies");
+        }
+        Optional<Reason> denial = bucketPolicy.flatMap(policy -> policy.named("the bucket").explain(request))
+                .filter(reason -> reason.decision() == Decision.DENY);
+        if (denial.isPresent()) {
+            String text = " with an explicit deny in the bucket policy";
+            String full = text + ": " + denial.get().statement();
+            return new Reasons(full, canReadPolicy ? full : text);
+        }
+        if (!caller.isWithinLimits(request)) return same(" because no session policy allows it");
+        boolean isAllowedByCaller = caller.explain(request).isPresent();
+        if (isForeign && isAllowedByCaller) return same(" because the bucket belongs to another account, which does not allow it");
+        return same(" because no identity-based policy" + (isForeign ? "" : " or bucket policy") + " allows it");
+    }
+
+    private static Reasons same(String text) {
+        return new Reasons(text, text);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kelpfs.sftp.user;
+
+import dev.kelpfs.entry.EntryPath;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A user's current permissions, looked up on every check. A session can last for days, and a revoked key or permission
+ * must take effect before it ends.
+ *
+ * @param now supplies the permissions, or empty if the user no longer exists
+ */
+record CurrentPermissions(Supplier<Optional<FilePermissions>> now) implements FilePermissions {
+    @Override
+    public boolean allow(Use use, EntryPath path) {
+        return now.get().filter(permissions -> permissions.allow(use, path)).isPresent();
+    }
+
+    @Override
+    public boolean allowTree(Use use, EntryPath path) {
+        return now.get().filter(permissions -> permissions.allowTree(use, path)).isPresent();
+    }
+
+    @Override
+    public boolean allowNewPath(EntryPath from, EntryPath to) {
+        return now.get().filter(permissions -> permissions.allowNewPath(from, to)).isPresent();
+    }
+
+    @Override
+    public boolean needsPerFileCheck(EntryPath directory) {
+        return now.get().filter(permissions -> permissions.needsPerFileCheck(directory)).isPresent();
+    }
+}

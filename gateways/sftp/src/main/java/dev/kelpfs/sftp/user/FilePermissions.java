@@ -1,0 +1,40 @@
+package dev.kelpfs.sftp.user;
+
+import dev.kelpfs.entry.EntryPath;
+
+/** A user's permissions on filer files. */
+public interface FilePermissions {
+    /** A file operation. */
+    enum Use {
+        /** Check that a file exists and read its attributes. */
+        SEE,
+        LIST,
+        READ,
+        WRITE,
+        MAKE_DIRECTORY,
+        DELETE
+    }
+
+    boolean allow(Use use, EntryPath path);
+
+    /**
+     * Like {@link #allow}, but for a whole directory tree. If {@link #needsPerFileCheck} returns true, each file must
+     * still be checked individually.
+     */
+    default boolean allowTree(Use use, EntryPath path) {
+        return allow(use, path);
+    }
+
+    /**
+     * Returns whether content may be moved or linked to a new path. Content that the user cannot read must not end up
+     * where the user can.
+     */
+    default boolean allowNewPath(EntryPath from, EntryPath to) {
+        return !allow(Use.READ, to) || allowTree(Use.READ, from);
+    }
+
+    /** Returns whether policies can give files in the same directory different permissions. */
+    default boolean needsPerFileCheck(EntryPath directory) {
+        return false;
+    }
+}

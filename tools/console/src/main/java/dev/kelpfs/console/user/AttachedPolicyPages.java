@@ -1,0 +1,150 @@
+package dev.kelpfs.console.user;
+
+import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.html.Table;
+import dev.kelpfs.console.page.Page;
+import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.user.Iam.Part;
+import dev.kelpfs.http.HttpException;
+import dev.kelpfs.http.Response;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The policies of a user or group: attaches and detaches managed policies, and edits inline policies. */
+final class AttachedPolicyPages {
+    private static final String MAX_ITEMS = "1000";
+
+    private final Iam iam;
+
+    AttachedPolicyPages(Iam iam) {
+        this.iam = iam;
+    }
+
+    List<Page> all() {
+        return List.of(Page.of("policy-give", "", this::attach), Page.of("policy-take", "", this::detach),
+                Page.of("own-policy", "", this::show), Page.of("own-policy-store", "", this::store),
+                Page.of("own-policy-delete", "", this::delete));
+    }
+
+    /** Renders the policies section of the user or group page. */
+    Html of(PageContext context, PolicyHolder holder) throws IOException {
+        List<Html> rows = new ArrayList<>();
+        Set<String> attached = new HashSet<>();
+        boolean maySee = context.session().mayAnywhere("iam:GetPolicy");
+        boolean mayAttach = context.session().mayAnywhere("iam:Attach" + holder.kind() + "Policy");
+        boolean mayWrite = context.session().mayAnywhere("iam:Put" + holder.kind() + "Policy");
+        for (Part policy : iam.call(context, "ListAttached" + holder.kind() + "Policies", holder.parameter(), holder.name(), "MaxItems", MAX_ITEMS)
+                .members("AttachedPolicies")) {
+            String arn = policy.text("PolicyArn");
+            attached.add(arn);
+            rows.add(Html.of("""
+                    <tr><th scope="row">{}<td>Managed<td>{}
+                    """, name(PageLinks.to("policy", "arn", arn), policy.text("PolicyName"), maySee), Html.of("""
+                    <form method="post" action="policy-take" class="line tight">{}
+                    <input type="hidden" name="policy" value="{}"><button>Detach</button></form>
+                    """, fields(holder), arn).when(mayAttach)));
+        }
+        for (Part policy : iam.call(context, "List" + holder.kind() + "Policies", holder.parameter(), holder.name(), "MaxItems", MAX_ITEMS)
+                .members("PolicyNames")) {
+            String name = policy.element().getTextContent();
+            rows.add(Html.of("""
+                    <tr><th scope="row">{}<td>Inline<td>{}
+                    """, name(link(holder, name), name, mayWrite), Html.of("""
+                    <form method="post" action="own-policy-delete" class="line tight">{}<input type="hidden" name="policy" value="{}">
+                    <button class="danger" data-confirm="Delete this policy?">Delete</button></form>
+                    """, fields(holder), name).when(mayWrite)));
+        }
+        return Html.of("""
+                <section><h2>Policies</h2>{}
+                {}{}</section>
+                """, Table.of("Policies", List.of("Name", "Type", "-Actions"), rows, "No policies."),
+                mayAttach ? attachForm(context, holder, attached) : Html.NONE,
+                Html.of("<p><a class=\"button\" href=\"{}\">Create inline policy for {}</a></p>", link(holder, ""), holder.name())
+                        .when(mayWrite));
+    }
+
+    private static Html name(String link, String name, boolean maySee) {
+        return maySee ? Html.of("<a href=\"{}\">{}</a>", link, name) : Html.of("{}", name);
+    }
+
+    private static Html fields(PolicyHolder holder) {
+        return Html.of("<input type=\"hidden\" name=\"kind\" value=\"{}\"><input type=\"hidden\" name=\"holder\" value=\"{}\">",
+                holder.kind(), holder.name());
+    }
+
+    private static String link(PolicyHolder holder, String policy) {
+        return PageLinks.to("own-policy", "kind", holder.kind(), "holder", holder.name(), "policy", policy);
+    }
+
+    /** Renders a selector of the managed policies not yet attached; nothing if the user may not list policies. */
+    private Html attachForm(PageContext context, PolicyHolder holder, Set<String> attached) throws IOException {
+        List<Html> options = new ArrayList<>();
+        try {
+            for (Part policy : iam.call(context, "ListPolicies", "MaxItems", MAX_ITEMS).members("Policies")) {
+                if (attached.contains(policy.text("Arn"))) continue;
+                options.add(Html.of("<option value=\"{}\">{}", policy.text("Arn"), policy.text("PolicyName")));
+            }
+        } catch (HttpException rejected) {
+            return Html.NONE;
+        }
+        return Html.of("""
+                <form method="post" action="policy-give" class="line">{}<select name="policy" aria-label="Managed policy">{}</select>
+                <button>Attach policy</button></form>
+                """, fields(holder), Html.join(options)).when(!options.isEmpty());
+    }
+
+    private Response attach(PageContext context) throws IOException {
+        PolicyHolder holder = PolicyHolder.ofForm(context);
+        String policy = context.required("policy");
+        context.audit("policy " + policy + " attached to " + holder);
+        iam.call(context, "Attach" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyArn", policy);
+        return context.done("Policy attached.", holder.link());
+    }
+
+    private Response detach(PageContext context) throws IOException {
+        PolicyHolder holder = PolicyHolder.ofForm(context);
+        String policy = context.required("policy");
+        context.audit("policy " + policy + " detached from " + holder);
+        iam.call(context, "Detach" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyArn", policy);
+        return context.done("Policy detached.", holder.link());
+    }
+
+    private String document(PageContext context, PolicyHolder holder, String policy) throws IOException {
+        return Iam.document(iam.call(context, "Get" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy)
+                .text("PolicyDocument"));
+    }
+
+    private Response show(PageContext context) throws IOException {
+        PolicyHolder holder = new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("holder"));
+        String policy = context.parameter("policy");
+        Html name = policy.isEmpty() ? PolicyPages.nameField() : Html.of("<input type=\"hidden\" name=\"policy\" value=\"{}\">", policy);
+        return context.show(policy.isEmpty() ? "Create inline policy for " + holder.name() : policy, "", Html.of("""
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="{}">{}</a></ol></nav>
+                <form method="post" action="own-policy-store" class="stack">{}{}{}
+                <p><button class="main">Save policy</button></p></form>
+                """, holder.link(), holder.name(), fields(holder), name, PolicyPages.editor(policy.isEmpty() ? PolicyPages.EXAMPLE
+                        : document(context, holder, policy))));
+    }
+
+    private Response store(PageContext context) throws IOException {
+        PolicyHolder holder = PolicyHolder.ofForm(context);
+        String policy = context.required("policy");
+        String document = context.required("document");
+        context.audit("inline policy " + policy + " of " + holder + " saved: " + document);
+        iam.call(context, "Put" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy,
+                "PolicyDocument", document);
+        return context.done("Inline policy saved.", holder.link());
+    }
+
+    private Response delete(PageContext context) throws IOException {
+        PolicyHolder holder = PolicyHolder.ofForm(context);
+        String policy = context.required("policy");
+        context.audit("inline policy " + policy + " of " + holder + " deleted; previous document: " + document(context, holder, policy));
+        iam.call(context, "Delete" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy);
+        return context.done("Inline policy deleted.", holder.link());
+    }
+}

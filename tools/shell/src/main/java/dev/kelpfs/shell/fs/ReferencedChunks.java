@@ -1,0 +1,74 @@
+package dev.kelpfs.shell.fs;
+
+import dev.kelpfs.core.FileId;
+import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.repair.orphan.ReferencedFiles;
+import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.wire.filer.Entry;
+import java.io.IOException;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Tracks the chunks that a filer's files reference, so that no second entry is created for them; deleting either entry
+ * would destroy the data of both. Uses about 19 bytes of off-heap memory per chunk. Thread-safe.
+ */
+final class ReferencedChunks implements AutoCloseable {
+    private final FilerClient filer;
+    /** Guarded by {@code this}. */
+    private final ReferencedFiles chunks;
+
+    /**
+     * Scans all entries, then replays the changes since the scan started if the filer reports them, so that
+     * concurrently moved entries are not missed.
+     *
+     * @param progress counts the entries
+     */
+    ReferencedChunks(FilerClient filer, RandomGenerator random, Progress progress) throws IOException {
+        this.filer = filer;
+        this.chunks = new ReferencedFiles(random);
+        try {
+            long start = filer.latestChangeNanos();
+            new EntryWalk(filer, progress).below("/", (directory, entry) -> add(entry));
+            if (start > 0) ChangedEntries.visit(filer, start, (directory, entry) -> add(entry));
+        } catch (IOException | RuntimeException failed) {
+            chunks.close();
+            throw failed;
+        }
+    }
+
+    private synchronized void add(Entry entry) {
+        ids(entry).forEach(id -> chunks.add(id.volume(), id.key()));
+    }
+
+    /**
+     * Returns whether a file at another path references this entry's data. Hard links are exempt: they share data by
+     * design, and the filer reference-counts it.
+     */
+    boolean isUsedByAnotherFile(String directory, Entry entry) throws FilerException {
+        if (!entry.getHardLinkId().isEmpty()) return false;
+        List<FileId> shared = ids(entry).filter(this::isUsed).toList();
+        return !shared.isEmpty() && filer.find(EntryWalk.join(directory, entry.getName()))
+                .filter(present -> ids(present).toList().containsAll(shared)).isEmpty();
+    }
+
+    private synchronized boolean isUsed(FileId id) {
+        return chunks.contains(id.volume(), id.key().bits());
+    }
+
+    /**
+     * Returns the top-level chunk ids. A very large file's manifest is itself a chunk, and is enough to identify the
+     * file.
+     */
+    private static Stream<FileId> ids(Entry entry) {
+        return entry.getChunksList().stream().flatMap(chunk -> ChunkIds.of(chunk).stream());
+    }
+
+    @Override
+    public synchronized void close() {
+        chunks.close();
+    }
+}
