@@ -8,21 +8,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is down"
-          page: docs/operations.md#a-volume-server-is-gone
+          page: docs/operations.md#a-volume-server-is-down
       - alert: KelpWithoutLeader
         expr: sum(SeaweedFS_master_is_leader) == 0 or absent(SeaweedFS_master_is_leader)
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: no master leader; writes are unavailable
-          page: docs/operations.md#is-something-wrong
+          page: docs/operations.md#checking-cluster-health
       - alert: KelpCopiesMissing
         expr: sum by (collection) (SeaweedFS_master_under_replicated_volumes) > 0
         for: 30m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} volumes of {{ $labels.collection }} are under-replicated"
-          page: docs/operations.md#a-volume-server-is-gone
+          page: docs/operations.md#a-volume-server-is-down
       - alert: KelpDiskNearlyFull
         expr: SeaweedFS_volumeServer_resource{type="avail"} / ignoring(type) SeaweedFS_volumeServer_resource{type="all"} < 0.1
         for: 10m
@@ -50,4 +50,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: more than 1% of S3 requests are failing
-          page: docs/operations.md#is-something-wrong
+          page: docs/operations.md#checking-cluster-health

@@ -12,7 +12,7 @@ import java.util.Map;
  * it. The other routes are either public or authorized by their handlers, which know the file being accessed. A server
  * fails to start if one of its routes is not listed here.
  *
- * <p>Source: docs/rights.md, HTTP.
+ * <p>Source: docs/permissions.md, HTTP.
  */
 enum HttpPermissions {
     /** Public: health checks, pages about the server itself, and their images. */

@@ -45,7 +45,7 @@ class TroubleshootingTest {
             "was", "were", "has", "have", "had", "can", "cannot", "did", "in", "on", "at", "of", "for", "from", "by", "with", "without",
             "until", "while", "when", "where", "which", "who", "what", "whose", "whether", "and", "or", "but", "as", "so", "then", "else",
             "otherwise", "still", "already", "also", "next", "new", "old", "expected", "got", "known", "asked", "yet", "reserved", "failed",
-            "waits", "clients", "clusters", "members", "leader", "changes", "directories", "files", "filers", "large", "values", "volume");
+            "waits", "clients", "clusters", "members", "leader", "changes", "directories", "files", "filers", "large", "values", "volume", "anyone", "writes", "runs", "term", "could", "configured", "repair", "first", "shards", "deleted", "harmless", "error", "skipped", "masters", "now", "records", "objects", "events", "last");
 
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     /** Messages from other software that users also look up on this page. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs every example in {@code docs/programs.md}, and the Java example from the first steps, as a reader would. */
+/** Runs every example in {@code docs/clients.md}, and the Java example from the first steps, as a reader would. */
 @ExtendWith(TestDirectories.class)
 class ProgramsGuideTest {
     private static final String IMPORTS = """
@@ -52,13 +52,13 @@ class ProgramsGuideTest {
 
     @Test
     void javaProgramRuns() throws Exception {
-        String program = blocks("docs/programs.md", "java").getFirst();
+        String program = blocks("docs/clients.md", "java").getFirst();
         assertThat(java("Hello", program)).matches("(?s)\\d+,[0-9a-f]+ holds hello\\R");
     }
 
     @Test
     void javaExamplesRun() throws Exception {
-        List<String> examples = blocks("docs/programs.md", "java");
+        List<String> examples = blocks("docs/clients.md", "java");
         assertThat(examples).hasSizeGreaterThan(4);
         StringBuilder calls = new StringBuilder();
         StringBuilder methods = new StringBuilder();
@@ -90,7 +90,7 @@ class ProgramsGuideTest {
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Path weed = Files.writeString(bin.resolve("weed"), "#!/bin/sh\nexec '" + GuideExamples.ROOT.resolve("weed") + "' \"$@\"\n");
         assertThat(weed.toFile().setExecutable(true)).isTrue();
-        String script = "set -eu\nPATH='" + bin + "':$PATH\n" + String.join("\n", blocks("docs/programs.md", "sh"));
+        String script = "set -eu\nPATH='" + bin + "':$PATH\n" + String.join("\n", blocks("docs/clients.md", "sh"));
         String output = run(List.of("bash", "-c", script));
         assertThat(output).contains("\"name\":\"hello.txt\"", "}hello\n", "ell{");
         assertThat(directory.resolve("fetched/large.bin")).hasSize(10_000_000);
@@ -100,7 +100,7 @@ class ProgramsGuideTest {
     void pythonExampleRuns() throws Exception {
         assumeThat(installed("python3")).as("python3 is not installed").isTrue();
         Path script = directory.resolve("example.py");
-        Files.writeString(script, String.join("\n", blocks("docs/programs.md", "python")));
+        Files.writeString(script, String.join("\n", blocks("docs/clients.md", "python")));
         assertThat(run(List.of("python3", script.toString()))).contains("holds hello from Python");
     }
 

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that {@code docs/rights.md} matches the servers' permission tables. Set {@code KELP_WRITE_DOCS=1} to
+ * Checks that {@code docs/permissions.md} matches the servers' permission tables. Set {@code KELP_WRITE_DOCS=1} to
  * regenerate it.
  */
 class PermissionsPageTest {
-    private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/rights.md");
+    private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/permissions.md");
     private static final int MEBIBYTE = 1 << 20;
 
     private static final String HEADER = """
