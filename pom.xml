@@ -21,7 +21,7 @@
     <module>base/core</module>
     <module>base/wire</module>
     <module>files/filer-store</module>
-    <module>proof/testkit</module>
+    <module>testing/testkit</module>
     <module>base/flags</module>
     <module>base/disk</module>
     <module>blob/storage</module>
@@ -59,14 +59,14 @@
     <module>tools/shell</module>
     <module>tools/console</module>
     <module>tools/cli</module>
-    <module>programs/cluster</module>
-    <module>programs/embedded</module>
-    <module>programs/nio</module>
-    <module>programs/junit</module>
-    <module>programs/clients</module>
-    <module>proof/house-rules</module>
-    <module>proof/benchmarks</module>
-    <module>proof/system-tests</module>
+    <module>sdk/cluster</module>
+    <module>sdk/embedded</module>
+    <module>sdk/nio</module>
+    <module>sdk/junit</module>
+    <module>sdk/clients</module>
+    <module>testing/architecture-tests</module>
+    <module>testing/benchmarks</module>
+    <module>testing/system-tests</module>
   </modules>
 
   <properties>

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the configuration examples in {@code docs/s3.md} parse. Other tests and {@code proof/s3-clients/run} run
+ * Checks that the configuration examples in {@code docs/s3.md} parse. Other tests and {@code testing/s3-clients/run} run
  * its commands.
  */
 class S3PageTest {
