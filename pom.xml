@@ -79,6 +79,14 @@
     <kelp.undocumented>true</kelp.undocumented>
     <!-- Required by every JVM that runs Kelp: tests, benchmarks and the launcher. -->
     <kelp.jvmFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</kelp.jvmFlags>
+    <!-- Test JVMs are too short-lived for the optimizing compiler to pay off. Override this for long soak runs. -->
+    <kelp.testCompiler>-XX:TieredStopAtLevel=1</kelp.testCompiler>
+    <kelp.testJvmFlags>${kelp.jvmFlags} ${kelp.testCompiler} -XX:+UseSerialGC -Xmx1g</kelp.testJvmFlags>
+    <!-- Set by the coverage profile. -->
+    <kelp.coverageAgent/>
+    <!-- -DskipUnitTests runs the integration tests alone; -DskipTests skips both tiers. -->
+    <skipTests>false</skipTests>
+    <skipUnitTests>${skipTests}</skipUnitTests>
 
     <!-- The JDK 25 launcher, and an option for a forked javac. These values apply when Maven itself runs on JDK 25 and
          compiles in-process; the another-java profile overrides them. -->
@@ -134,6 +142,7 @@
     <archunit.version>1.5.0</archunit.version>
     <plexus-compiler.version>2.13.0</plexus-compiler.version>
     <ecj.version>3.32.0</ecj.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
   </properties>
 
@@ -303,7 +312,30 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${kelp.jvmFlags} -XX:+UseSerialGC -Xmx1g</argLine>
+            <skipTests>${skipUnitTests}</skipTests>
+            <argLine>${kelp.testJvmFlags} @{kelp.coverageAgent}</argLine>
+            <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <!-- Tests use non-ASCII file names and compare the output of child processes. -->
+            <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
+            <excludedEnvironmentVariables>
+              <excludedEnvironmentVariable>JAVA_TOOL_OPTIONS</excludedEnvironmentVariable>
+              <excludedEnvironmentVariable>JDK_JAVA_OPTIONS</excludedEnvironmentVariable>
+              <excludedEnvironmentVariable>_JAVA_OPTIONS</excludedEnvironmentVariable>
+            </excludedEnvironmentVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.4</version>
+          <configuration>
+            <!-- These tests mostly wait for elections and timeouts, so two classes run at a time. -->
+            <forkCount>2</forkCount>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <!-- Train the JVM's startup cache once; hundreds of server processes then start as fast as they do for users. -->
+            <systemPropertyVariables><kelp.aot>true</kelp.aot></systemPropertyVariables>
+            <argLine>${kelp.testJvmFlags} @{kelp.coverageAgent}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- Tests use non-ASCII file names and compare the output of child processes. -->
@@ -378,6 +410,46 @@
               <execution>
                 <goals><goal>select-jdk-toolchain</goal></goals>
                 <configuration><version>[25,26)</version></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds the integration tier: the *IT classes, which start servers or processes. -->
+      <id>integration</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals><goal>integration-test</goal><goal>verify</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Records coverage in each module's target/jacoco.exec; testing/coverage turns that into a report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>kelp.coverageAgent</propertyName>
+                  <includes><include>dev.kelpfs.*</include></includes>
+                  <excludes><exclude>dev.kelpfs.wire.*</exclude></excludes>
+                </configuration>
               </execution>
             </executions>
           </plugin>

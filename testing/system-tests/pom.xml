@@ -12,7 +12,7 @@
   <name>Kelp: system-tests</name>
 
   <properties>
-    <!-- Tests with this tag are opt-in: mvn -pl :kelp-system-tests test -Dsystem.excluded=none -Dgroups=heavy -->
+    <!-- Tests with this tag run only on request: testing/suite heavy -->
     <system.excluded>heavy</system.excluded>
   </properties>
 
@@ -61,7 +61,7 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <excludedGroups>${system.excluded}</excludedGroups>
         </configuration>

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/** A sample application that exercises every client feature, for {@link OldJavaTest}. It must itself run on Java 17. */
+/** A sample application that exercises every client feature, for {@link OldJavaIT}. It must itself run on Java 17. */
 public final class SmallProgram {
     private SmallProgram() {}
 

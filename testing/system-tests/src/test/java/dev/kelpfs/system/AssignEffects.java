@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parameters of an assign request and their observable effect on the assigned volume server. {@link EffectTest}
+ * The parameters of an assign request and their observable effect on the assigned volume server. {@link EffectIT}
  * sends each one.
  *
  * @param name the parameter name
@@ -29,8 +29,8 @@ record AssignEffects(String name, String value, String member, String expected, 
 
     /** Parameters that are tested elsewhere or have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            Map.entry("count", "EffectTest uses the last of several ids"),
-            Map.entry("writableVolumeCount", "EffectTest counts the volumes"),
+            Map.entry("count", "EffectIT uses the last of several ids"),
+            Map.entry("writableVolumeCount", "EffectIT counts the volumes"),
             Map.entry("dataSize", "matters only near the size limit; see the master's WritabilityTest"),
             Map.entry("preallocate", "reserves disk space; see the storage module's StoreTest"),
             Map.entry("memoryMapMaxSizeMb", "accepted for SeaweedFS clients; SeaweedFS also ignores it on Linux"),
@@ -38,6 +38,6 @@ record AssignEffects(String name, String value, String member, String expected, 
             Map.entry("detail", "affects only the response format"),
             Map.entry("volumeId", "lookup parameter"),
             Map.entry("fileId", "lookup parameter"),
-            Map.entry("read", "selects the token type for a lookup; see SecurityTest"),
-            Map.entry("garbageThreshold", "see the master's HttpAdministrationTest"));
+            Map.entry("read", "selects the token type for a lookup; see SecurityIT"),
+            Map.entry("garbageThreshold", "see the master's HttpAdministrationIT"));
 }

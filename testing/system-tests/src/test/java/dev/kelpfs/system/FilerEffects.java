@@ -13,7 +13,7 @@ import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The options of a filer upload and their observable effects. {@link EffectTest} sends all pairs of them.
+ * The options of a filer upload and their observable effects. {@link EffectIT} sends all pairs of them.
  *
  * @param name the parameter or header name
  * @param options the possible values; the first one omits the option
@@ -81,26 +81,26 @@ record FilerEffects(String name, List<Option> options) {
                 new FilerEffects("Content-Encoding", List.of(Option.NONE,
                         new Option(FilerEffects::gzip, returnsHeader("Content-Encoding", "gzip")),
                         new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), returnsHeader("Content-Encoding", "br")))),
-                // The filer's FilesOverHttpTest checks that mismatches are rejected.
+                // The filer's FilesOverHttpIT checks that mismatches are rejected.
                 new FilerEffects("Content-MD5", List.of(Option.NONE, new Option(
                         draft -> draft.fileHeaders.put("Content-MD5", md5(draft.sent)), stored -> ""))));
     }
 
     /** Parameters that are not in the table above, with where they are tested or why they have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            Map.entry("maxMB", "EffectTest counts the chunks"),
-            Map.entry("op", "EffectTest appends"),
-            Map.entry("offset", "EffectTest overwrites a range"),
-            Map.entry("overwrite", "see the filer's RequestOptionsTest"),
-            Map.entry("skipCheckParentDir", "RequestOptionsTest"),
+            Map.entry("maxMB", "EffectIT counts the chunks"),
+            Map.entry("op", "EffectIT appends"),
+            Map.entry("offset", "EffectIT overwrites a range"),
+            Map.entry("overwrite", "see the filer's RequestOptionsIT"),
+            Map.entry("skipCheckParentDir", "RequestOptionsIT"),
             Map.entry("filename", "not a parameter, but an Upload-Metadata key in resumable uploads"),
-            Map.entry("recursive", "RequestOptionsTest"),
-            Map.entry("skipChunkDeletion", "RequestOptionsTest"),
-            Map.entry("dataOnly", "RequestOptionsTest"),
+            Map.entry("recursive", "RequestOptionsIT"),
+            Map.entry("skipChunkDeletion", "RequestOptionsIT"),
+            Map.entry("dataOnly", "RequestOptionsIT"),
             Map.entry("copy.src", "see the filer's move-copy-delete.json, which also covers the following"),
             Map.entry("copy.dst", "see copy.src"),
             Map.entry("copy.requestId", "see copy.src"),
-            Map.entry("metadata", "EffectTest reads entries with it"),
+            Map.entry("metadata", "EffectIT reads entries with it"),
             Map.entry("resolveManifest", "see the filer's chunks-and-etags.json"),
             Map.entry("limit", "see the filer's listing.json"),
             Map.entry("lastFileName", "listing.json"),

@@ -68,7 +68,7 @@ final class FilerUploads {
             draft.query.remove("saveInside");
             draft.query.put("op", "append");
         }
-        // Inline content has no placement, so combining the two is rejected; see the filer's FilesOverHttpTest.
+        // Inline content has no placement, so combining the two is rejected; see the filer's FilesOverHttpIT.
         if (draft.query.containsKey("saveInside")) draft.query.keySet().removeAll(PLACEMENT_PARAMETERS);
         boolean isForm = uploadMethod == UploadMethod.FORM || uploadMethod == UploadMethod.FORM_INTO_A_DIRECTORY;
         if (isForm) draft.fileName = "file";

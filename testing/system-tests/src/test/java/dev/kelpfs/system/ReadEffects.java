@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The options of a read and their observable effects. {@link EffectTest} sends each one for a text file that the server
+ * The options of a read and their observable effects. {@link EffectIT} sends each one for a text file that the server
  * has compressed.
  *
  * @param name the parameter or header name
@@ -45,14 +45,14 @@ record ReadEffects(String name, String request, int status, String expected) {
 
     /** Options that are tested elsewhere or have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            Map.entry("readDeleted", "EffectTest, after a delete"),
-            Map.entry("cm", "see the volume server's ManifestTest"),
-            Map.entry("width", "see the volume server's ImageTest"),
-            Map.entry("height", "ImageTest"),
-            Map.entry("mode", "ImageTest"),
-            Map.entry("crop_x1", "ImageTest"),
-            Map.entry("crop_y1", "ImageTest"),
-            Map.entry("crop_x2", "ImageTest"),
-            Map.entry("crop_y2", "ImageTest"),
+            Map.entry("readDeleted", "EffectIT, after a delete"),
+            Map.entry("cm", "see the volume server's ManifestIT"),
+            Map.entry("width", "see the volume server's ImageIT"),
+            Map.entry("height", "ImageIT"),
+            Map.entry("mode", "ImageIT"),
+            Map.entry("crop_x1", "ImageIT"),
+            Map.entry("crop_y1", "ImageIT"),
+            Map.entry("crop_x2", "ImageIT"),
+            Map.entry("crop_y2", "ImageIT"),
             Map.entry("collection", "ignored on reads, because the id identifies the volume"));
 }

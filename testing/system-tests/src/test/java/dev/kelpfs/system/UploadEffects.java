@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The options of an upload and their observable effects. {@link EffectTest} sends all pairs of them.
+ * The options of an upload and their observable effects. {@link EffectIT} sends all pairs of them.
  *
  * @param name the parameter or header name, also used in messages
  * @param options the possible values; the first one omits the option
@@ -68,10 +68,10 @@ record UploadEffects(String name, List<Option> options) {
             "Cache-Control", "applies to the request; Seaweed-Cache-Control is stored with the file",
             "Expires", "see Cache-Control",
             "Content-Digest", "RFC 9530 lets servers ignore it; Content-MD5 is checked",
-            "jwt", "no signing key is set here; see the volume server's SecurityTest",
+            "jwt", "no signing key is set here; see the volume server's SecurityIT",
             "type", "type=replicate is internal to volume servers",
             "proxied", "internal to volume servers",
-            "pretty", "affects only the response format; see WriteTest");
+            "pretty", "affects only the response format; see WriteIT");
 
     private static UploadEffects of(String name, Consumer<UploadDraft> send, Effect effect) {
         return new UploadEffects(name, List.of(Option.NONE, new Option(send, effect)));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every command through which clients modify files has a protocol adapter in the matrix of
- * {@link dev.kelpfs.cli.rules.RulesTest}.
+ * {@link dev.kelpfs.cli.rules.RulesIT}.
  */
 class RuleCoverageTest {
     /**
@@ -29,7 +29,7 @@ class RuleCoverageTest {
     @Test
     void everyCommandThatModifiesFilesIsCovered() {
         List<String> commands = Commands.all().stream().filter(Command::isSupported).map(Command::name).toList();
-        assertThat(commands).as("if the new command modifies files, add a protocol adapter to RulesTest")
+        assertThat(commands).as("if the new command modifies files, add a protocol adapter to RulesIT")
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(MODIFYING_COMMANDS.stream(), NON_MODIFYING_COMMANDS.stream()).toList());
     }
 }

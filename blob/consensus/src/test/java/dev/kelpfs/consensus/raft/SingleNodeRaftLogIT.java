@@ -1,0 +1,7 @@
+package dev.kelpfs.consensus.raft;
+
+class SingleNodeRaftLogIT extends RaftLogContract {
+    SingleNodeRaftLogIT() {
+        super(1);
+    }
+}
